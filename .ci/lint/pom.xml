@@ -188,6 +188,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.basedir}/../../histories/src/main/java</root>
+                <root>${project.basedir}/../../histories/src/main/released</root>
                 <root>${project.basedir}/../../histories/src/test/java</root>
                 <root>${project.basedir}/../../server/src/main/java</root>
                 <root>${project.basedir}/../../server/src/test/java</root>

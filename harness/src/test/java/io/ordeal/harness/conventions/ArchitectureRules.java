@@ -18,6 +18,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +51,7 @@ final class ArchitectureRules {
         "io.ordeal.histories.op..",
         "io.ordeal.histories.model..",
         "io.ordeal.histories.audit..",
+        "io.ordeal.histories.datatype..",
         "io.ordeal.nemesis..",
         "io.ordeal.harness.etcd..",
         "io.ordeal.harness.generate..",
@@ -123,8 +126,17 @@ final class ArchitectureRules {
                 .resideInAnyPackage(forbidden);
     }
 
+    /** A type in {@code src/main/released} is in the package of its release, and may use the one of its subject. */
     private static ArchRule noCycles(String module) {
-        return slices().matching("io.ordeal." + module + ".(*)..").should().beFreeOfCycles();
+        Path sources = Path.of("..", module, "src/main/released");
+        DescribedPredicate<JavaClass> released = describe(
+                "released",
+                type -> Files.exists(
+                        sources.resolve(type.getName().replaceAll("\\$.*", "").replace('.', '/') + ".java")));
+        return slices().matching("io.ordeal." + module + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(released, DescribedPredicate.alwaysTrue());
     }
 
     private static ArchRule onlyClusterPackageDependsOnContainers() {

@@ -24,6 +24,9 @@ class TidyTest {
     /** Methods that may exceed the limit, each for a reason, as {@code File.method}. */
     private static final Set<String> LONG_METHODS = Set.of();
 
+    /** Both {@code histories} and {@code harness} have released types of these names. */
+    private static final Set<String> RELEASED_TWICE = Set.of("Finding.java", "Verdict.java");
+
     private static final Pattern VAGUE_NAME =
             Pattern.compile(".*(Util|Utils|Helper|Helpers|Manager|Impl|Common)\\.java");
     private static final Pattern METHOD = Pattern.compile(
@@ -84,10 +87,20 @@ class TidyTest {
     }
 
     @Test
+    void nameOfTypeExistsOnce() throws IOException {
+        var names = new TreeSet<String>();
+        assertThat(mainFiles().stream()
+                        .map(TidyTest::fileName)
+                        .filter(name -> !name.equals("package-info.java") && !names.add(name)))
+                .containsExactlyInAnyOrderElementsOf(RELEASED_TWICE);
+    }
+
+    @Test
     void everyPackageIsDocumented() throws IOException {
         var undocumented = new TreeSet<Path>();
         for (Path file : mainFiles()) {
-            if (!Files.exists(file.resolveSibling("package-info.java"))) {
+            Path info = file.resolveSibling("package-info.java");
+            if (!Files.exists(Path.of(info.toString().replace("/main/released/", "/main/java/")))) {
                 undocumented.add(file.getParent());
             }
         }

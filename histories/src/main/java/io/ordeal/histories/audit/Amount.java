@@ -6,14 +6,14 @@ import java.util.List;
 /** A value with the number of its occurrences. */
 public record Amount(Object value, long times) {
 
-    static List<Amount> sorted(List<Amount> amounts) {
+    public static List<Amount> sorted(List<Amount> amounts) {
         return amounts.stream()
                 .sorted((one, other) -> Values.ORDER.compare(one.value(), other.value()))
                 .toList();
     }
 
     /** Returns the sum of all numbers. */
-    static long total(List<Amount> amounts) {
+    public static long total(List<Amount> amounts) {
         return amounts.stream().mapToLong(Amount::times).sum();
     }
 

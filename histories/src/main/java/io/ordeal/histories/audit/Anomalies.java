@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The anomalies that an audit has found so far, and what it has counted. */
-final class Anomalies {
+public final class Anomalies {
 
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final TreeMap<String, Long> kinds = new TreeMap<>();
@@ -19,7 +19,7 @@ final class Anomalies {
     private long total;
 
     /** @param cited the operations that the sentences rest on; the last one contradicts the others */
-    void add(String kind, String because, String however, Operation... cited) {
+    public void add(String kind, String because, String however, Operation... cited) {
         total++;
         kinds.merge(kind, 1L, Long::sum);
         if (first.size() < AnomalyEvidence.MOST) {
@@ -33,21 +33,21 @@ final class Anomalies {
      * @param did what the process of {@code culprit} did, though it cannot be
      * @param others the operations that contradict it
      */
-    void add(String kind, String because, Operation culprit, String did, Operation... others) {
+    public void add(String kind, String because, Operation culprit, String did, Operation... others) {
         Operation[] cited = Arrays.copyOf(others, others.length + 1);
         cited[others.length] = culprit;
         add(kind, because, "However, %s.".formatted(Phrases.did(culprit, did)), cited);
     }
 
-    boolean found() {
+    public boolean found() {
         return total > 0;
     }
 
-    void count(String name) {
+    public void count(String name) {
         counts.merge(name, 1L, Long::sum);
     }
 
-    long counted(String name) {
+    public long counted(String name) {
         return counts.getOrDefault(name, 0L);
     }
 
@@ -56,7 +56,7 @@ final class Anomalies {
      *
      * @param valid what holds if there is no anomaly
      */
-    Finding finding(String valid, String... needed) {
+    public Finding finding(String valid, String... needed) {
         var evidence = new AnomalyEvidence(counts, total, first);
         if (found()) {
             String numbers = kinds.entrySet().stream()

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Audits several independent objects, whose values are {@code [key value]}, each by itself. */
-final class AuditByKey implements Audit {
+public final class AuditByKey implements Audit {
 
     /** The findings of so many keys are in the text; the others are only listed. */
     private static final int MAX_DETAILS = 3;
@@ -25,7 +25,7 @@ final class AuditByKey implements Audit {
     private final List<Disturbance> disturbances = new ArrayList<>();
     private boolean violated;
 
-    AuditByKey(Supplier<Audit> audit) {
+    public AuditByKey(Supplier<Audit> audit) {
         this.audit = audit;
     }
 

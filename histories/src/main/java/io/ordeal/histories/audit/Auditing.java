@@ -29,7 +29,7 @@ public final class Auditing {
      * Takes the next event.
      *
      * @throws io.ordeal.histories.op.MalformedHistoryException if it cannot follow those before it, or lacks the key
-     *     that {@link Auditor#beginByKey} requires
+     *     that {@link #byKey} requires
      * @throws io.ordeal.histories.model.MisfitException if its value has the wrong type
      */
     public void accept(Event event) {

@@ -17,10 +17,10 @@ import java.util.Map;
  * another time, so that the correction begins anew with each. Only if all faults were healed for as long, no node has another
  * time, and later faults excuse nothing.
  */
-final class ClockError {
+public final class ClockError {
 
     /** Nodes whose clocks are right round times, and run their timers a little late. */
-    static final long ROUNDING = 100_000_000L;
+    public static final long ROUNDING = 100_000_000L;
 
     /** Smaller differences are not corrected. */
     private static final long TOLERANCE = 600_000_000L;
@@ -51,7 +51,7 @@ final class ClockError {
 
     private long earlier;
 
-    void disturbed(Disturbance event) {
+    public void disturbed(Disturbance event) {
         if (!QuietTime.isFault(event)) {
             return;
         }
@@ -92,7 +92,7 @@ final class ClockError {
      *
      * @param from nanoseconds since the run began, as is {@code now}
      */
-    long between(long from, long now) {
+    public long between(long from, long now) {
         advance(now);
         long greatest = from < agreed ? Math.max(earlier, difference()) : difference();
         if (greatest == 0) {

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param operations the operations that it knows
  * @param example shows their values
  */
-record ExpectedValues(String checker, String operations, String example) {
+public record ExpectedValues(String checker, String operations, String example) {
 
-    MisfitException unknown(Invocation invocation) {
+    public MisfitException unknown(Invocation invocation) {
         return new MisfitException("event %s: the checker %s knows %s, not %s"
                 .formatted(invocation.index(), checker, operations, invocation.f()));
     }
 
-    void requireTime(Operation operation) {
+    public void requireTime(Operation operation) {
         Event completion = operation.completion().orElseThrow();
         if (completion.time() == Event.UNTIMED) {
             throw new MisfitException(
@@ -31,28 +31,28 @@ record ExpectedValues(String checker, String operations, String example) {
     }
 
     /** @param value a part of the argument or of the result of {@code operation} */
-    long number(Operation operation, @Nullable Object value) {
+    public long number(Operation operation, @Nullable Object value) {
         if (value instanceof Long number) {
             return number;
         }
         throw misfit(operation);
     }
 
-    List<?> list(Operation operation, @Nullable Object value) {
+    public List<?> list(Operation operation, @Nullable Object value) {
         if (value instanceof List<?> list) {
             return list;
         }
         throw misfit(operation);
     }
 
-    List<?> list(Operation operation, @Nullable Object value, int size) {
+    public List<?> list(Operation operation, @Nullable Object value, int size) {
         if (value instanceof List<?> list && list.size() == size) {
             return list;
         }
         throw misfit(operation);
     }
 
-    MisfitException misfit(Operation operation) {
+    public MisfitException misfit(Operation operation) {
         String argument = Edn.text(operation.argument());
         return new MisfitException("event %s: %s; expected %s"
                 .formatted(

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Passes only some types of operations to an audit. The finding is unknown if an operation of another type may have
  * taken effect, unless there is a violation that it cannot excuse.
  */
-final class FilteredAudit implements Audit {
+public final class FilteredAudit implements Audit {
 
     private final List<String> types;
     private final Audit audit;
@@ -27,7 +27,7 @@ final class FilteredAudit implements Audit {
      * @param isExcusable whether an operation of another type may be the reason for what looks like a violation later
      * @param types the operations that {@code audit} knows
      */
-    FilteredAudit(Audit audit, boolean isExcusable, String... types) {
+    public FilteredAudit(Audit audit, boolean isExcusable, String... types) {
         this.audit = audit;
         this.isExcusable = isExcusable;
         this.types = List.of(types);

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The greatest of what operations have returned, such as an index that only grows; also as it was when others began. */
-final class Greatest<T> {
+public final class Greatest<T> {
 
     private final Comparator<T> order;
     /** By the index of the invocation of a pending operation. */
@@ -16,11 +16,11 @@ final class Greatest<T> {
 
     private @Nullable T greatest;
 
-    Greatest(Comparator<T> order) {
+    public Greatest(Comparator<T> order) {
         this.order = order;
     }
 
-    void begins(Invocation invocation) {
+    public void begins(Invocation invocation) {
         if (greatest != null) {
             before.put(invocation.index(), greatest);
         }
@@ -28,11 +28,11 @@ final class Greatest<T> {
 
     /** Returns the greatest when {@code ended} began; {@code null} if there was none. */
     @Nullable
-    T before(Operation ended) {
+    public T before(Operation ended) {
         return before.remove(ended.invokedAt());
     }
 
-    void add(T returned) {
+    public void add(T returned) {
         if (greatest == null || order.compare(returned, greatest) > 0) {
             greatest = returned;
         }

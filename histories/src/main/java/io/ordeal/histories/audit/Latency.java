@@ -10,7 +10,7 @@ public record Latency(double p50Ms, double p95Ms, double p99Ms, double maxMs) {
     private static final double NANOS_PER_MS = 1e6;
 
     /** Returns empty for no times. */
-    static Optional<Latency> ofNanos(long[] nanos) {
+    public static Optional<Latency> ofNanos(long[] nanos) {
         if (nanos.length == 0) {
             return Optional.empty();
         }
@@ -20,7 +20,7 @@ public record Latency(double p50Ms, double p95Ms, double p99Ms, double maxMs) {
     }
 
     /** @param nanosAt returns the time with a rank; the shortest time has rank 1 */
-    static Latency of(LongUnaryOperator nanosAt, long count) {
+    public static Latency of(LongUnaryOperator nanosAt, long count) {
         return new Latency(
                 at(nanosAt, count, 50), at(nanosAt, count, 95), at(nanosAt, count, 99), at(nanosAt, count, 100));
     }

@@ -12,20 +12,20 @@ import java.util.OptionalLong;
  */
 public record Moment(long process, long index, long time) {
 
-    static Moment of(Invocation invocation) {
+    public static Moment of(Invocation invocation) {
         return new Moment(invocation.process(), invocation.index(), invocation.time());
     }
 
-    static Moment of(Completion completion) {
+    public static Moment of(Completion completion) {
         return new Moment(completion.process(), completion.index(), completion.time());
     }
 
-    boolean isBefore(Moment other) {
+    public boolean isBefore(Moment other) {
         return index < other.index;
     }
 
     /** Returns the nanoseconds until {@code later}, at least 0; empty if the history has no times. */
-    OptionalLong until(Moment later) {
+    public OptionalLong until(Moment later) {
         boolean known = time != Event.UNTIMED && later.time != Event.UNTIMED;
         return known ? OptionalLong.of(Math.max(0, later.time - time)) : OptionalLong.empty();
     }

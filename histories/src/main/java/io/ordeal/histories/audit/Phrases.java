@@ -20,46 +20,46 @@ public final class Phrases {
 
     private Phrases() {}
 
-    static String figure(long number) {
+    public static String figure(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
     /** Returns text such as {@code 1 element} or {@code 1,203 elements}. */
-    static String several(long number, String noun) {
+    public static String several(long number, String noun) {
         return figure(number) + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Returns text such as {@code 3 elements are}. */
-    static String severalAre(long number, String noun) {
+    public static String severalAre(long number, String noun) {
         return several(number, noun) + " " + are(number);
     }
 
     /** Returns text such as {@code 3 elements were}. */
-    static String severalWere(long number, String noun) {
+    public static String severalWere(long number, String noun) {
         return several(number, noun) + " " + were(number);
     }
 
-    static String are(long number) {
+    public static String are(long number) {
         return number == 1 ? "is" : "are";
     }
 
-    static String were(long number) {
+    public static String were(long number) {
         return number == 1 ? "was" : "were";
     }
 
     /** Returns text such as {@code 12.5 ms}. */
-    static String millis(double time) {
+    public static String millis(double time) {
         return new DecimalFormat("#,##0.###", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(time) + " ms";
     }
 
     /** Returns the first of {@code things}, with dots if there are more. */
-    static String some(Collection<?> things) {
+    public static String some(Collection<?> things) {
         String shown = things.stream().limit(SOME).map(Object::toString).collect(Collectors.joining(", "));
         return things.size() > SOME ? shown + ", …" : shown;
     }
 
     /** Returns the first of {@code elements} in EDN, with dots if there are more. */
-    static String someOf(Collection<?> elements) {
+    public static String someOf(Collection<?> elements) {
         return some(elements.stream().limit(SOME + 1L).map(Edn::text).toList());
     }
 
@@ -68,7 +68,7 @@ public final class Phrases {
      *
      * @param begun index of the first invocation of an add that may have taken effect
      */
-    static String whyUnexpected(boolean attempted, long begun) {
+    public static String whyUnexpected(boolean attempted, long begun) {
         if (!attempted) {
             return "it was never added";
         }
@@ -76,12 +76,12 @@ public final class Phrases {
     }
 
     /** Returns text such as {@code process 3 read 7 from 0.819 s to 0.823 s (events 51 and 54)}. */
-    static String did(Operation operation, String what) {
+    public static String did(Operation operation, String what) {
         return "process %s %s %s".formatted(operation.process(), what, OperationTime.of(operation));
     }
 
     /** Returns text such as {@code process 3's append of 7 from 0.819 s to 0.823 s (events 51 and 54) failed (HTTP 403)}. */
-    static String failed(Operation operation, String what) {
+    public static String failed(Operation operation, String what) {
         return "process %s's %s %s failed%s"
                 .formatted(
                         operation.process(),
@@ -102,7 +102,7 @@ public final class Phrases {
      * @param tried an operation that tried to add the element, and failed, or added it later
      * @param shows such as {@code read can have}
      */
-    static String notAdded(String f, String element, String to, Optional<Operation> tried, String shows) {
+    public static String notAdded(String f, String element, String to, Optional<Operation> tried, String shows) {
         String added = f + (f.endsWith("e") ? "d" : "ed");
         return tried.map(add -> add.outcome() == Outcome.FAIL
                         ? "Because %s, and no other operation %s %s, no %s it."
@@ -120,7 +120,7 @@ public final class Phrases {
     }
 
     /** Joins the sentences that are not empty. */
-    static String joined(String... sentences) {
+    public static String joined(String... sentences) {
         return Stream.of(sentences).filter(it -> !it.isEmpty()).collect(Collectors.joining(". "));
     }
 }

@@ -5,18 +5,18 @@ import io.ordeal.histories.op.Plain;
 import org.jspecify.annotations.Nullable;
 
 /** A value of an object, which may be nil. Numbers are equal however they are written. */
-record PlainValue(@Nullable Object plain) {
+public record PlainValue(@Nullable Object plain) {
 
     private static final int MAX_LENGTH = 80;
 
-    static final PlainValue NIL = new PlainValue(null);
+    public static final PlainValue NIL = new PlainValue(null);
 
-    PlainValue {
+    public PlainValue {
         plain = Plain.comparable(plain);
     }
 
     /** Returns it in EDN; the beginning of a long one. */
-    String text() {
+    public String text() {
         String text = Edn.text(plain);
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
     }

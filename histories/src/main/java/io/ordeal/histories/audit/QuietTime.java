@@ -4,10 +4,10 @@ import io.ordeal.histories.op.Event.Disturbance;
 import java.util.List;
 
 /** Since when there has been no fault, according to the entries of the nemesis in a history. */
-final class QuietTime {
+public final class QuietTime {
 
     /** Seconds after which every node must know a change, if there is no fault. */
-    static final int LATEST = 3;
+    public static final int LATEST = 3;
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -18,7 +18,7 @@ final class QuietTime {
 
     private long since;
 
-    void disturbed(Disturbance event) {
+    public void disturbed(Disturbance event) {
         if (event.f().equals(MARKS.getFirst()) && HEALED.equals(event.value())) {
             since = event.time();
         } else if (isFault(event)) {
@@ -27,21 +27,21 @@ final class QuietTime {
     }
 
     /** Returns whether an entry may be a fault, which is so for all that other tools write. */
-    static boolean isFault(Disturbance event) {
+    public static boolean isFault(Disturbance event) {
         return !MARKS.contains(event.f());
     }
 
     /** Returns nanoseconds since the run began; below zero while there may be a fault. */
-    long since() {
+    public long since() {
         return since;
     }
 
-    boolean isNow() {
+    public boolean isNow() {
         return since >= 0;
     }
 
     /** Returns the time from which on every node must know a change, if there is no fault until then. */
-    long known(long change) {
+    public long known(long change) {
         return Math.max(change, since) + LATEST * SECOND;
     }
 }

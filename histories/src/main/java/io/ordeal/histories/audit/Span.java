@@ -13,7 +13,7 @@ public record Span(long process, long begun, long ended) {
     /** Greater than every index. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    static Span of(Operation operation) {
+    public static Span of(Operation operation) {
         return new Span(operation.process(), operation.invokedAt(), operation.endedAt());
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * <p>Like Jepsen's {@code stats}, which calls that invalid, though its documentation says unknown. An operation
  * without completion has an unknown outcome.
  */
-final class StatsAudit implements Audit {
+public final class StatsAudit implements Audit {
 
     private final Map<String, Count> kinds = new TreeMap<>();
     private final Count all = new Count();

@@ -18,10 +18,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the values of operations. A value of another type gives a {@link MisfitException}. */
-final class Values {
+public final class Values {
 
     /** Integers by value, then everything else by its text. */
-    static final Comparator<Object> ORDER = Values::compare;
+    public static final Comparator<Object> ORDER = Values::compare;
 
     private static final int PAIR = 2;
     private static final List<@Nullable Object> EXHAUSTED = Arrays.asList(new Keyword("exhausted"), "exhausted");
@@ -29,7 +29,7 @@ final class Values {
     private Values() {}
 
     /** Returns the element that an operation adds. */
-    static Object argument(Invocation invocation) {
+    public static Object argument(Invocation invocation) {
         Object value = Plain.comparable(invocation.value());
         if (value == null) {
             throw misfit(invocation, invocation.process(), "an element", "7");
@@ -37,11 +37,11 @@ final class Values {
         return value;
     }
 
-    static BigInteger integer(Invocation invocation) {
+    public static BigInteger integer(Invocation invocation) {
         return integer(invocation, invocation.process());
     }
 
-    static BigInteger integer(Completion completion) {
+    public static BigInteger integer(Completion completion) {
         return integer(completion, completion.process());
     }
 
@@ -54,7 +54,7 @@ final class Values {
     }
 
     /** Returns the element that a successful operation returned. */
-    static Object result(Completion completion) {
+    public static Object result(Completion completion) {
         Object value = Plain.comparable(completion.value());
         if (value == null) {
             throw misfit(completion, completion.process(), "an element (an operation without one must fail)", "7");
@@ -63,7 +63,7 @@ final class Values {
     }
 
     /** Returns the elements that a successful operation returned. */
-    static Collection<?> elements(Completion completion) {
+    public static Collection<?> elements(Completion completion) {
         Object value = Plain.comparable(completion.value());
         if ((value instanceof List<?> || value instanceof Set<?>)
                 && value instanceof Collection<?> elements
@@ -78,7 +78,7 @@ final class Values {
      * empty. A client that dequeues until
      * the queue is empty may end with the drain {@code :exhausted}, which removed nothing itself.
      */
-    static Collection<?> dequeued(Operation operation) {
+    public static Collection<?> dequeued(Operation operation) {
         if (operation.outcome() != Outcome.OK) {
             return List.of();
         }
@@ -90,7 +90,7 @@ final class Values {
     }
 
     /** Checks that a successful operation returned nothing, or its own argument. */
-    static void checkNoResult(Operation operation) {
+    public static void checkNoResult(Operation operation) {
         Object result = Plain.comparable(operation.result());
         if (operation.outcome() == Outcome.OK
                 && result != null

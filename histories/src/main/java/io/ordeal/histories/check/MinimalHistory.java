@@ -3,6 +3,7 @@ package io.ordeal.histories.check;
 import io.ordeal.histories.budget.Budget;
 import io.ordeal.histories.budget.BudgetExceededException;
 import io.ordeal.histories.check.Counterexample.Attempt;
+import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.HistoryEncoder;
 import io.ordeal.histories.encode.SearchResult.Invalid;
@@ -213,7 +214,7 @@ final class MinimalHistory<S> {
         trials++;
         List<Operation> history = List.copyOf(some);
         Encoding<S> encoding = HistoryEncoder.encode(model, history, budget);
-        var search = new LinearizabilitySearch<>(encoding, budget);
+        var search = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, budget);
         if (!(search.run() instanceof Invalid(FirstViolation violation))) {
             return false;
         }

@@ -2,14 +2,14 @@ package io.ordeal.histories.check;
 
 import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.model.Model;
-import io.ordeal.histories.online.OnlineChecker;
-import io.ordeal.histories.online.OnlineLimits;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.search.online.OnlineChecker;
+import io.ordeal.histories.search.online.OnlineLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.ordeal.histories.check;
 
 import io.ordeal.histories.budget.Budget;
 import io.ordeal.histories.budget.BudgetExceededException;
+import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.ComputedList;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.OperationTable;
@@ -77,7 +78,7 @@ record PartSolver<S>(Linearizable<S> checker) {
     private Decision byFrontier(Part<S> part, Encoding<S> encoding, Budget budget) {
         long before = encoding.automaton().bytes();
         budget.includeBytes(() -> encoding.automaton().bytes() - before);
-        var search = new LinearizabilitySearch<>(encoding, budget);
+        var search = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, budget);
         return switch (search.run()) {
             case Valid(int[] order) -> {
                 try {

@@ -1,8 +1,8 @@
 package io.ordeal.histories.checker;
 
 import io.ordeal.histories.audit.Audit;
+import io.ordeal.histories.audit.AuditByKey;
 import io.ordeal.histories.audit.Auditing;
-import io.ordeal.histories.audit.Auditor;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.model.Independent;
@@ -24,27 +24,28 @@ record AuditChecker(
         String description,
         boolean readsValues,
         boolean online,
-        Supplier<Auditing> one,
-        Supplier<Auditing> several)
+        Supplier<Audit> one,
+        Supplier<Audit> several)
         implements Checker {
 
-    /** A checker with a name and an audit of its own. */
-    AuditChecker(String name, String description, Supplier<Audit> audit) {
-        this(name, description, true, true, () -> new Auditing(audit.get()), () -> Auditing.byKey(audit));
+    /** A checker that audits each object by itself, also while a run goes on. */
+    AuditChecker(String name, Supplier<Audit> audit, String description) {
+        this(name, description, true, true, audit, () -> new AuditByKey(audit));
     }
 
-    /** One of Jepsen's checkers. */
-    AuditChecker(Auditor auditor, String description) {
-        this(
-                auditor.title(),
-                description,
-                auditor.looksAtValues(),
-                switch (auditor) {
-                    case SET_FULL, SET_FULL_LINEARIZABLE, COUNTER, QUEUE, UNIQUE_IDS -> true;
-                    case SET, TOTAL_QUEUE, STATS -> false;
-                },
-                auditor::begin,
-                auditor::beginByKey);
+    /** Returns the same checker for an audit that is certain only at the end of a history. */
+    AuditChecker offline() {
+        return new AuditChecker(name, description, readsValues, false, one, several);
+    }
+
+    /** Returns the same checker for an audit whose values need not be {@code [key value]}. */
+    AuditChecker withoutKeys() {
+        return new AuditChecker(name, description, false, online, one, several);
+    }
+
+    /** Returns the same checker with another audit of several objects. */
+    AuditChecker byKey(Supplier<Audit> audit) {
+        return new AuditChecker(name, description, readsValues, online, one, audit);
     }
 
     @Override
@@ -77,7 +78,7 @@ record AuditChecker(
     }
 
     private Auditing auditing(boolean byKey) {
-        return (byKey ? several : one).get();
+        return new Auditing((byKey ? several : one).get());
     }
 
     private static final class Online implements OnlineCheck {

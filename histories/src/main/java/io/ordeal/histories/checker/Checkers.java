@@ -2,21 +2,26 @@ package io.ordeal.histories.checker;
 
 import static java.util.stream.Collectors.joining;
 
-import io.ordeal.histories.audit.AppendAudit;
-import io.ordeal.histories.audit.Auditing;
-import io.ordeal.histories.audit.Auditor;
-import io.ordeal.histories.audit.AuthAudit;
-import io.ordeal.histories.audit.BankAudit;
-import io.ordeal.histories.audit.DeliveryAudit;
-import io.ordeal.histories.audit.FifoQueueAudit;
-import io.ordeal.histories.audit.IncreasingIdsAudit;
-import io.ordeal.histories.audit.LockAudit;
-import io.ordeal.histories.audit.LogAudit;
-import io.ordeal.histories.audit.MembershipAudit;
-import io.ordeal.histories.audit.MutexAudit;
-import io.ordeal.histories.audit.TtlAudit;
-import io.ordeal.histories.audit.WatchAudit;
+import io.ordeal.histories.audit.StatsAudit;
 import io.ordeal.histories.check.Algorithm;
+import io.ordeal.histories.datatype.auth.PermissionAudit;
+import io.ordeal.histories.datatype.bank.BankAudit;
+import io.ordeal.histories.datatype.counter.CounterAudit;
+import io.ordeal.histories.datatype.ids.IdOrderAudit;
+import io.ordeal.histories.datatype.ids.UniqueIdsAudit;
+import io.ordeal.histories.datatype.list.ListAudit;
+import io.ordeal.histories.datatype.lock.LeasedLockAudit;
+import io.ordeal.histories.datatype.lock.MutexAudit;
+import io.ordeal.histories.datatype.log.LogAudit;
+import io.ordeal.histories.datatype.membership.MemberAudit;
+import io.ordeal.histories.datatype.queue.DeliveryAudit;
+import io.ordeal.histories.datatype.queue.FifoAudit;
+import io.ordeal.histories.datatype.queue.QueueAudit;
+import io.ordeal.histories.datatype.queue.TotalQueueAudit;
+import io.ordeal.histories.datatype.set.SetAudit;
+import io.ordeal.histories.datatype.set.SetFullAudit;
+import io.ordeal.histories.datatype.ttl.ExpiryAudit;
+import io.ordeal.histories.datatype.watch.WatchOrderAudit;
 import io.ordeal.histories.model.Model;
 import io.ordeal.histories.model.NilRead;
 import io.ordeal.histories.model.Register;
@@ -32,51 +37,59 @@ public final class Checkers {
 
     private static final List<Function<Options, Checker>> ALL = List.of(
             options -> new LinearizabilityChecker<>(options.model(), options.algorithm()),
-            _ -> new AuditChecker(Auditor.SET, "The final read has every element that was added, and no other"),
-            _ -> new AuditChecker(Auditor.SET_FULL, "Every element that was added is read in the end, and never twice"),
-            _ -> new AuditChecker(Auditor.SET_FULL_LINEARIZABLE, "The same, and every later read has the element"),
-            _ -> new AuditChecker(Auditor.COUNTER, "Every read is within the bounds that concurrent additions allow"),
-            _ -> new AuditChecker(Auditor.QUEUE, "Every element that is dequeued was enqueued before, and as often"),
-            _ -> new AuditChecker(Auditor.TOTAL_QUEUE, "Every element that was enqueued is dequeued in the end"),
-            _ -> new AuditChecker(Auditor.UNIQUE_IDS, "No identifier is generated twice"),
-            _ -> new AuditChecker("watch", "Watches return every change once, in order", WatchAudit::new), //
-            _ -> new AuditChecker("append", "No append is lost or doubled, and reads agree", AppendAudit::begin), //
             _ -> new AuditChecker(
-                    "ttl", "Elements with a TTL disappear in time, everywhere at once", TtlAudit::new), //
+                            "set", SetAudit::begin, "The final read has every element that was added, and no other")
+                    .offline(),
             _ -> new AuditChecker(
-                    "lock", "A lock with a TTL has one holder at a time, and fencing works", LockAudit::new), //
-            _ -> new AuditChecker("fifo-queue", "First in, first out, and nothing lost", FifoQueueAudit::begin), //
+                    "set-full",
+                    SetFullAudit::begin,
+                    "Every element that was added is read in the end, and never twice"),
+            _ -> new AuditChecker(
+                    "set-full-linearizable",
+                    SetFullAudit::linearizable,
+                    "The same, and every later read has the element"),
+            _ -> new AuditChecker(
+                    "counter", CounterAudit::begin, "Every read is within the bounds that concurrent additions allow"),
+            _ -> new AuditChecker(
+                    "queue", QueueAudit::begin, "Every element that is dequeued was enqueued before, and as often"),
+            _ -> new AuditChecker(
+                            "total-queue",
+                            TotalQueueAudit::begin,
+                            "Every element that was enqueued is dequeued in the end")
+                    .offline(),
+            _ -> new AuditChecker("unique-ids", UniqueIdsAudit::begin, "No identifier is generated twice"),
+            _ -> new AuditChecker("watch", WatchOrderAudit::new, "Watches return every change once, in order"),
+            _ -> new AuditChecker("append", ListAudit::begin, "No append is lost or doubled, and reads agree"),
+            _ -> new AuditChecker("ttl", ExpiryAudit::new, "Elements with a TTL disappear in time, everywhere at once"),
+            _ -> new AuditChecker(
+                    "lock", LeasedLockAudit::new, "A lock with a TTL has one holder at a time, and fencing works"),
+            _ -> new AuditChecker("fifo-queue", FifoAudit::begin, "First in, first out, and nothing lost"),
             _ -> new AuditChecker(
                     "at-least-once",
-                    "Every element of a queue is delivered before that is empty",
-                    DeliveryAudit::atLeastOnce), //
-            _ -> new AuditChecker("exactly-once", "The same, and none is delivered twice", DeliveryAudit::exactlyOnce),
-            _ -> new AuditChecker("mutual-exclusion", "A lock has one holder at a time", MutexAudit::begin), //
+                    DeliveryAudit::atLeastOnce,
+                    "Every element of a queue is delivered before that is empty"),
+            _ -> new AuditChecker("exactly-once", DeliveryAudit::exactlyOnce, "The same, and none is delivered twice"),
+            _ -> new AuditChecker("mutual-exclusion", MutexAudit::begin, "A lock has one holder at a time"),
+            _ -> new AuditChecker("bank", BankAudit::begin, "Transfers between accounts leave their total as it is"),
+            _ -> new AuditChecker("log", LogAudit::begin, "A log keeps what was appended, each element at its offset")
+                    .byKey(LogAudit::beginByKey),
             _ -> new AuditChecker(
-                    "bank", "Transfers between accounts leave their total as it is", BankAudit::begin), //
+                    "auth", PermissionAudit::new, "Users can do what they were granted, and nothing else"),
             _ -> new AuditChecker(
-                    "log",
-                    "A log keeps what was appended, each element at its offset",
-                    true,
-                    true,
-                    () -> new Auditing(LogAudit.begin()),
-                    () -> new Auditing(LogAudit.beginByKey())),
-            _ -> new AuditChecker("auth", "Users can do what they were granted, and nothing else", AuthAudit::new), //
-            _ -> new AuditChecker(
-                    "membership",
-                    "Members are known from their addition on, with ids of their own",
-                    MembershipAudit::new), //
+                    "membership", MemberAudit::new, "Members are known from their addition on, with ids of their own"),
             options -> new TransactionChecker(DataType.LIST, options.consistency(), options.assumption()),
             options -> new TransactionChecker(DataType.REGISTER, options.consistency(), options.assumption()),
             _ -> new AuditChecker(
-                    "durability",
-                    "Transactions that succeeded are not lost: what they appended to lists is there in the end",
-                    false,
-                    false,
-                    () -> new Auditing(new DurabilityAudit()),
-                    () -> new Auditing(new DurabilityAudit())),
-            _ -> new AuditChecker("increasing-ids", "Identifiers only grow", IncreasingIdsAudit::begin), //
-            _ -> new AuditChecker(Auditor.STATS, "Every kind of operation succeeds at least once"));
+                            "durability",
+                            DurabilityAudit::new,
+                            "Transactions that succeeded are not lost: what they appended to lists is there in the end")
+                    .offline()
+                    .withoutKeys()
+                    .byKey(DurabilityAudit::new),
+            _ -> new AuditChecker("increasing-ids", IdOrderAudit::begin, "Identifiers only grow"),
+            _ -> new AuditChecker("stats", StatsAudit::new, "Every kind of operation succeeds at least once")
+                    .offline()
+                    .withoutKeys());
 
     private Checkers() {}
 
@@ -116,11 +129,12 @@ public final class Checkers {
 
     /** @throws IllegalArgumentException if there is no checker {@code name}; the message lists the names */
     public static Checker named(String name, Options options) {
-        List<Checker> all = all(options);
-        return all.stream()
+        return ALL.stream()
+                .map(maker -> maker.apply(options))
                 .filter(checker -> checker.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("unknown checker '%s': must be one of %s"
-                        .formatted(name, all.stream().map(Checker::name).collect(joining(", ")))));
+                        .formatted(
+                                name, all(options).stream().map(Checker::name).collect(joining(", ")))));
     }
 }

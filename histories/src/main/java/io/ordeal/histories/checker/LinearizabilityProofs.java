@@ -2,11 +2,11 @@ package io.ordeal.histories.checker;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.ordeal.histories.audit.ObjectHistory;
 import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.check.Counterexample;
+import io.ordeal.histories.datatype.ObjectHistory;
 import io.ordeal.histories.model.Model;
 import io.ordeal.histories.model.Transition;
 import io.ordeal.histories.op.Event;

@@ -1,6 +1,6 @@
 package io.ordeal.histories.checker;
 
-import io.ordeal.histories.audit.ObjectHistory;
+import io.ordeal.histories.datatype.ObjectHistory;
 import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.MalformedHistoryException;

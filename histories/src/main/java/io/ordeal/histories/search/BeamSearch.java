@@ -2,11 +2,11 @@ package io.ordeal.histories.search;
 
 import io.ordeal.histories.budget.Budget;
 import io.ordeal.histories.encode.Encoding;
-import io.ordeal.histories.frontier.FrontierSearch;
-import io.ordeal.histories.frontier.SearchMode;
-import io.ordeal.histories.frontier.SearchMode.Prunings;
-import io.ordeal.histories.minimize.CounterexampleFinder;
-import io.ordeal.histories.minimize.CounterexampleFinder.Refutation;
+import io.ordeal.histories.search.frontier.FrontierSearch;
+import io.ordeal.histories.search.frontier.SearchMode;
+import io.ordeal.histories.search.frontier.SearchMode.Prunings;
+import io.ordeal.histories.search.minimize.CounterexampleFinder;
+import io.ordeal.histories.search.minimize.CounterexampleFinder.Refutation;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,23 +4,23 @@ import io.ordeal.histories.budget.Budget;
 import io.ordeal.histories.encode.Automaton;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.OperationTable;
-import io.ordeal.histories.frontier.AppliedOperations;
-import io.ordeal.histories.frontier.FrontierSearch;
-import io.ordeal.histories.frontier.Linearizer;
-import io.ordeal.histories.frontier.LookAhead;
-import io.ordeal.histories.frontier.PendingOperations;
-import io.ordeal.histories.frontier.Pruner;
+import io.ordeal.histories.search.frontier.AppliedOperations;
+import io.ordeal.histories.search.frontier.FrontierSearch;
+import io.ordeal.histories.search.frontier.Linearizer;
+import io.ordeal.histories.search.frontier.LookAhead;
+import io.ordeal.histories.search.frontier.PendingOperations;
+import io.ordeal.histories.search.frontier.Pruner;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
  * A depth-first search for a linearization: goes through a history with one configuration of those that a {@link
- * io.ordeal.histories.frontier.Frontier} keeps. Where there are several ways on it takes the most promising, and goes
+ * io.ordeal.histories.search.frontier.Frontier} keeps. Where there are several ways on it takes the most promising, and goes
  * back to the others at a dead end. Most histories have so many linearizations that it hardly ever goes back far. Where
  * it does not get on, a {@link BeamSearch} takes over, and this search {@linkplain #follow follows} it.
  *
  * <p>It only proves that a history is linearizable, never that it is not. Branches are left out for the reasons in
- * {@link io.ordeal.histories.frontier.SearchMode.Prunings}, and crashed operations never take effect here: where one has to, the
+ * {@link io.ordeal.histories.search.frontier.SearchMode.Prunings}, and crashed operations never take effect here: where one has to, the
  * beam search applies it. Only for automata that never ask the model.
  */
 final class DepthFirstSearch {

@@ -8,20 +8,18 @@ import io.ordeal.histories.encode.SearchResult;
 import io.ordeal.histories.encode.SearchResult.Invalid;
 import io.ordeal.histories.encode.SearchResult.Undecided;
 import io.ordeal.histories.encode.SearchResult.Valid;
-import io.ordeal.histories.fastpath.Contradiction;
-import io.ordeal.histories.fastpath.FastPaths;
-import io.ordeal.histories.frontier.FrontierSearch;
-import io.ordeal.histories.frontier.SearchMode;
-import io.ordeal.histories.frontier.SearchMode.Prunings;
-import io.ordeal.histories.minimize.ContradictionExtractor;
-import io.ordeal.histories.minimize.CounterexampleFinder;
-import io.ordeal.histories.minimize.CounterexampleFinder.Refutation;
+import io.ordeal.histories.search.frontier.FrontierSearch;
+import io.ordeal.histories.search.frontier.SearchMode;
+import io.ordeal.histories.search.frontier.SearchMode.Prunings;
+import io.ordeal.histories.search.minimize.ContradictionExtractor;
+import io.ordeal.histories.search.minimize.CounterexampleFinder;
+import io.ordeal.histories.search.minimize.CounterexampleFinder.Refutation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Decides a history by a fast path, and finds the first violation, which is no later than the contradiction that the fast path names. */
-record FastPathSearch<S>(Encoding<S> encoding, CounterexampleFinder<S> finder, Budget budget) {
+record FastPathSearch<S>(Encoding<S> encoding, FastPaths paths, CounterexampleFinder<S> finder, Budget budget) {
 
     private static final int WORK = 1 << 16;
     private static final int BEAM = 16;
@@ -36,7 +34,7 @@ record FastPathSearch<S>(Encoding<S> encoding, CounterexampleFinder<S> finder, B
     }
 
     private SearchResult<Contradiction> decide(Encoding<S> part) {
-        return FastPaths.decide(part, budget);
+        return paths.decide(part, budget);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.ordeal.histories.search;
 
-import io.ordeal.histories.minimize.CounterexampleFinder.Refutation;
+import io.ordeal.histories.search.minimize.CounterexampleFinder.Refutation;
 import java.util.List;
 import java.util.Optional;
 

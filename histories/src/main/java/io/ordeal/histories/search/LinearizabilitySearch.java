@@ -7,12 +7,12 @@ import io.ordeal.histories.encode.SearchResult;
 import io.ordeal.histories.encode.SearchResult.Invalid;
 import io.ordeal.histories.encode.SearchResult.Undecided;
 import io.ordeal.histories.encode.SearchResult.Valid;
-import io.ordeal.histories.frontier.FrontierSearch;
-import io.ordeal.histories.frontier.PendingOperations;
-import io.ordeal.histories.frontier.SearchMode;
-import io.ordeal.histories.frontier.SearchMode.Prunings;
-import io.ordeal.histories.minimize.CounterexampleFinder;
 import io.ordeal.histories.search.BeamSearch.Outcome;
+import io.ordeal.histories.search.frontier.FrontierSearch;
+import io.ordeal.histories.search.frontier.PendingOperations;
+import io.ordeal.histories.search.frontier.SearchMode;
+import io.ordeal.histories.search.frontier.SearchMode.Prunings;
+import io.ordeal.histories.search.minimize.CounterexampleFinder;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,18 +39,20 @@ public final class LinearizabilitySearch<S> {
     private static final String STUCK = "the beam search got stuck, too";
 
     private final Encoding<S> encoding;
+    private final FastPaths fastPaths;
     private final int patience;
     private final Budget budget;
     private final CounterexampleFinder<S> finder;
     private String tier = "theorem";
     private int reached;
 
-    public LinearizabilitySearch(Encoding<S> encoding, Budget budget) {
-        this(encoding, DepthFirstSearch.PATIENCE, budget);
+    public LinearizabilitySearch(Encoding<S> encoding, FastPaths fastPaths, Budget budget) {
+        this(encoding, fastPaths, DepthFirstSearch.PATIENCE, budget);
     }
 
     /** @param patience of the depth-first search; 0 to do without it */
-    LinearizabilitySearch(Encoding<S> encoding, int patience, Budget budget) {
+    LinearizabilitySearch(Encoding<S> encoding, FastPaths fastPaths, int patience, Budget budget) {
+        this.fastPaths = fastPaths;
         this.encoding = encoding;
         this.patience = patience;
         this.budget = budget;
@@ -60,7 +62,7 @@ public final class LinearizabilitySearch<S> {
     /** Decides the history, unless the budget does not suffice. Call it once. */
     public SearchResult<FirstViolation> run() {
         try {
-            SearchResult<FirstViolation> result = new FastPathSearch<>(encoding, finder, budget).run();
+            SearchResult<FirstViolation> result = new FastPathSearch<>(encoding, fastPaths, finder, budget).run();
             if (result instanceof Undecided
                     && patience > 0
                     && encoding.automaton().isPlain()) {

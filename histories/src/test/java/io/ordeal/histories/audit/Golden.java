@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Runs audits on files. */
-final class Golden {
+public final class Golden {
 
     private Golden() {}
 
-    static Finding finding(Auditor auditor, String edn) throws IOException {
+    public static Finding finding(Auditor auditor, String edn) throws IOException {
         Path file = Files.createTempFile("golden", ".edn");
         try {
             return finding(auditor.begin(), Files.writeString(file, edn));
@@ -22,7 +22,7 @@ final class Golden {
         }
     }
 
-    static Finding finding(Auditing auditing, Path file) throws IOException {
+    public static Finding finding(Auditing auditing, Path file) throws IOException {
         try (HistoryReader reader = HistoryReader.open(file, Truncation.REFUSED)) {
             for (Optional<Event> event = reader.next(); event.isPresent(); event = reader.next()) {
                 auditing.accept(event.get());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Generates histories of clients that use a simulated object. An operation takes effect at a random moment between
  * invocation and completion, or later or never if its client crashes. Optionally some outcomes are falsified.
  */
-final class RandomClients {
+public final class RandomClients {
 
     private static final long TICK = 1_000_000;
 
@@ -31,7 +31,7 @@ final class RandomClients {
     private long nextProcess;
 
     /** What the clients use. */
-    interface SimulatedObject {
+    public interface SimulatedObject {
 
         /** Returns the next operation. */
         Todo next(SplittableRandom random);
@@ -44,9 +44,9 @@ final class RandomClients {
         Object falsify(SplittableRandom random, String f, @Nullable Object actual);
     }
 
-    record Todo(String f, @Nullable Object argument) {}
+    public record Todo(String f, @Nullable Object argument) {}
 
-    record Done(@Nullable Object result) {}
+    public record Done(@Nullable Object result) {}
 
     private static final class Call {
         private final long process;
@@ -68,7 +68,7 @@ final class RandomClients {
     }
 
     /** Returns a small history of {@code thing}, with the actual outcomes or with some that are false. */
-    static List<Event> of(SplittableRandom random, SimulatedObject thing, boolean truly) {
+    public static List<Event> of(SplittableRandom random, SimulatedObject thing, boolean truly) {
         double crashes = random.nextInt(3) == 0 ? 0 : random.nextDouble() * 0.4;
         var deeds = new RandomClients(random, thing, 4 + random.nextInt(8), crashes);
         deeds.run(1 + random.nextInt(4));

@@ -24,14 +24,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes small random histories of one object in which each operation takes effect at once, or not at all. */
-final class RandomOperations {
+public final class RandomOperations {
 
     private static final int HISTORIES = Math.toIntExact(200 * Long.getLong("ordeal.scale", 1));
     private static final int PROCESSES = 4;
     private static final int OPERATIONS = 7;
 
     /** An object on which operations take effect one after the other. */
-    interface Subject {
+    public interface Subject {
 
         /** Returns the result. */
         @Nullable
@@ -39,7 +39,7 @@ final class RandomOperations {
     }
 
     /** An operation with its argument. */
-    record Call(String f, @Nullable Object argument) {}
+    public record Call(String f, @Nullable Object argument) {}
 
     private record Timed(double time, Runnable effect) {}
 
@@ -56,7 +56,7 @@ final class RandomOperations {
     }
 
     /** @param calls returns the next operation */
-    static History on(Subject subject, SplittableRandom random, Supplier<Call> calls) {
+    public static History on(Subject subject, SplittableRandom random, Supplier<Call> calls) {
         var operations = new RandomOperations(random, subject);
         for (int thread = 0; thread < PROCESSES; thread++) {
             double time = random.nextDouble();
@@ -104,7 +104,7 @@ final class RandomOperations {
      *
      * @param histories returns a linearizable history
      */
-    static void checkArguments(
+    public static void checkArguments(
             Function<SplittableRandom, History> histories,
             Model<?> model,
             BiFunction<List<Operation>, Operation, Optional<Proof>> arguments) {

@@ -11,34 +11,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a history event by event. Indexes begin with 0, and events are a millisecond apart. */
-final class Script {
+public final class Script {
 
     private static final long MS = 1_000_000;
 
     private final List<Event> events = new ArrayList<>();
 
-    Script invoke(long process, String f) {
+    public Script invoke(long process, String f) {
         return invoke(process, f, null);
     }
 
-    Script invoke(long process, String f, @Nullable Object value) {
+    public Script invoke(long process, String f, @Nullable Object value) {
         events.add(new Invocation(events.size(), events.size() * MS, process, f, value));
         return this;
     }
 
-    Script ok(long process, String f, @Nullable Object value) {
+    public Script ok(long process, String f, @Nullable Object value) {
         return ends(process, Outcome.OK, f, value);
     }
 
-    Script fail(long process, String f, @Nullable Object value) {
+    public Script fail(long process, String f, @Nullable Object value) {
         return ends(process, Outcome.FAIL, f, value);
     }
 
-    Script info(long process, String f, @Nullable Object value) {
+    public Script info(long process, String f, @Nullable Object value) {
         return ends(process, Outcome.INFO, f, value);
     }
 
-    Script nemesis(String f, @Nullable Object value) {
+    public Script nemesis(String f, @Nullable Object value) {
         events.add(new Disturbance(events.size(), events.size() * MS, f, value));
         return this;
     }
@@ -49,19 +49,19 @@ final class Script {
     }
 
     /** Adds an invocation and its completion. */
-    Script does(long process, String f, @Nullable Object argument, @Nullable Object result) {
+    public Script does(long process, String f, @Nullable Object argument, @Nullable Object result) {
         return invoke(process, f, argument).ok(process, f, result);
     }
 
-    List<Event> events() {
+    public List<Event> events() {
         return List.copyOf(events);
     }
 
-    Finding by(Auditor auditor) {
+    public Finding by(Auditor auditor) {
         return finding(auditor.begin(), events);
     }
 
-    static Finding finding(Auditing auditing, List<Event> events) {
+    public static Finding finding(Auditing auditing, List<Event> events) {
         events.forEach(auditing::accept);
         return auditing.finding();
     }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.model.Model;
 import io.ordeal.histories.model.NilRead;
-import io.ordeal.histories.online.OnlineLimits;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.search.online.OnlineLimits;
 import io.ordeal.histories.subject.RandomHistories;
 import io.ordeal.histories.subject.RandomHistories.Shape;
 import io.ordeal.histories.subject.RegisterSubject;

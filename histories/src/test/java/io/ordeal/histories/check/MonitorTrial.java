@@ -1,8 +1,8 @@
 package io.ordeal.histories.check;
 
 import io.ordeal.histories.mutation.Trial;
-import io.ordeal.histories.online.OnlineLimits;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.search.online.OnlineLimits;
 import io.ordeal.histories.subject.RandomHistories;
 import io.ordeal.histories.subject.RandomHistories.Shape;
 import io.ordeal.histories.subject.Subject;

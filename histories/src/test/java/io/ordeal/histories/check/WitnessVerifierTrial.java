@@ -2,6 +2,7 @@ package io.ordeal.histories.check;
 
 import io.ordeal.histories.budget.Budget;
 import io.ordeal.histories.budget.BudgetExceededException;
+import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.OperationTable;
 import io.ordeal.histories.encode.SearchResult;
@@ -33,7 +34,8 @@ public final class WitnessVerifierTrial implements Supplier<Optional<String>> {
         for (int seed = 0; seed < SEEDS; seed++) {
             var encoding =
                     new RegisterHistories(seed, OPERATIONS, 4, 0, new WrittenValues.Few(3), new Flaw.None()).encoding();
-            var explained = (SearchResult.Valid<?>) new LinearizabilitySearch<>(encoding, budget()).run();
+            var explained =
+                    (SearchResult.Valid<?>) new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, budget()).run();
             int[] order = explained.order();
             int[] other = seed % 5 == 0 ? order : changed(order);
             boolean holds = holds(encoding, other);

@@ -3,6 +3,7 @@ package io.ordeal.histories.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.budget.Budget;
+import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.SearchResult;
 import io.ordeal.histories.generate.RegisterHistories;
@@ -27,7 +28,7 @@ class DepthFirstSearchTest {
         for (int seed : new int[] {47, 216}) {
             Encoding<?> encoding =
                     RegisterHistories.few(seed, 10_000, 5, 0.05, 5).encoding();
-            var result = new LinearizabilitySearch<>(encoding, Budget.unlimited()).run();
+            var result = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, Budget.unlimited()).run();
             assertThat(result).isInstanceOf(SearchResult.Valid.class);
             int[] order = ((SearchResult.Valid<?>) result).order();
             assertThat(SearchHandoverTrial.wrong(encoding, order, Integer.MAX_VALUE))

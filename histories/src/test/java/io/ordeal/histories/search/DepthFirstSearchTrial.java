@@ -1,11 +1,11 @@
 package io.ordeal.histories.search;
 
 import io.ordeal.histories.budget.Budget;
+import io.ordeal.histories.datatype.register.SmallRegisterHistory;
+import io.ordeal.histories.datatype.register.SmallRegisterHistory.Action;
 import io.ordeal.histories.encode.Encoding;
-import io.ordeal.histories.fastpath.SmallRegisterHistory;
-import io.ordeal.histories.fastpath.SmallRegisterHistory.Action;
-import io.ordeal.histories.frontier.FewValues;
 import io.ordeal.histories.mutation.Trial;
+import io.ordeal.histories.search.frontier.FewValues;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,7 @@
 package io.ordeal.histories.search;
 
 import io.ordeal.histories.budget.Budget;
+import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.OperationTable;
 import io.ordeal.histories.encode.SearchResult;
@@ -45,7 +46,7 @@ public final class SearchHandoverTrial extends Trial<RegisterHistories> {
         boolean linearizable = number % 4 > 1;
         Encoding<?> encoding = history.encoding();
         Budget budget = Budget.unlimited();
-        var search = new LinearizabilitySearch<>(encoding, PATIENCE, budget);
+        var search = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, PATIENCE, budget);
         return switch (search.run()) {
             case SearchResult.Valid(int[] order)
             when linearizable ->
@@ -54,7 +55,7 @@ public final class SearchHandoverTrial extends Trial<RegisterHistories> {
                         : Optional.of("not found depth first, but by " + search.tier());
             case SearchResult.Invalid(FirstViolation violation)
             when !linearizable -> {
-                var known = new LinearizabilitySearch<>(encoding, 0, budget).run();
+                var known = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, 0, budget).run();
                 yield wrong(encoding, violation, ((SearchResult.Invalid<FirstViolation>) known).evidence());
             }
             case SearchResult<FirstViolation> it -> Optional.of("linearizable is not " + linearizable + ": " + it);

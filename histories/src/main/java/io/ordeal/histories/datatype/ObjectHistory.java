@@ -1,0 +1,51 @@
+package io.ordeal.histories.datatype;
+
+import io.ordeal.histories.audit.Evidence;
+import io.ordeal.histories.audit.Proof;
+import io.ordeal.histories.audit.SetFullEvidence;
+import io.ordeal.histories.datatype.counter.CounterExplanation;
+import io.ordeal.histories.datatype.queue.QueueExplanation;
+import io.ordeal.histories.datatype.register.RegisterExplanation;
+import io.ordeal.histories.datatype.set.SetExplanation;
+import io.ordeal.histories.model.ClearableSet;
+import io.ordeal.histories.model.Counter;
+import io.ordeal.histories.model.FifoQueue;
+import io.ordeal.histories.model.GrowOnlySet;
+import io.ordeal.histories.model.Model;
+import io.ordeal.histories.model.MultiRegister;
+import io.ordeal.histories.model.WithInitialState;
+import io.ordeal.histories.op.Operation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The operations on one object. Shows a violation by a few of them that contradict each other, whatever the order of the rest.
+ *
+ * @param name of the object; empty if there is only one
+ */
+public record ObjectHistory(Optional<String> name, List<Operation> operations) {
+
+    /** Returns what shows the violations that an audit found. */
+    public List<Proof> proofs(Evidence evidence) {
+        return evidence instanceof SetFullEvidence found
+                ? new SetExplanation(name, operations).proof(found).stream().toList()
+                : evidence.proofs(name);
+    }
+
+    /**
+     * Returns why an operation that no order explains cannot have had its result; empty if no short argument shows it.
+     *
+     * @param core indices of the events of a counterexample. Where several operations show the same, one of these is taken
+     */
+    public Optional<Proof> against(Operation culprit, Model<?> model, Set<Long> core) {
+        return switch (model) {
+            case WithInitialState<?> it -> against(culprit, it.model(), core);
+            case GrowOnlySet _, ClearableSet _ -> new SetExplanation(name, operations).against(culprit);
+            case Counter _ -> CounterExplanation.of(name, operations).flatMap(counter -> counter.against(culprit));
+            case FifoQueue _ -> new QueueExplanation(name, operations).against(culprit);
+            case MultiRegister _ -> Optional.empty();
+            default -> RegisterExplanation.of(name, operations).flatMap(register -> register.against(culprit, core));
+        };
+    }
+}

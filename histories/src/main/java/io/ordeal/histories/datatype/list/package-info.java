@@ -1,0 +1,5 @@
+/** Lists to which elements are appended, one in each operation. Transactions over lists are in {@code txn}. */
+@NullMarked
+package io.ordeal.histories.datatype.list;
+
+import org.jspecify.annotations.NullMarked;

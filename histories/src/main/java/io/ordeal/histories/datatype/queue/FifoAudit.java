@@ -1,0 +1,222 @@
+package io.ordeal.histories.datatype.queue;
+
+import io.ordeal.histories.audit.Audit;
+import io.ordeal.histories.audit.FifoQueueEvidence;
+import io.ordeal.histories.audit.FifoQueueEvidence.Anomaly;
+import io.ordeal.histories.audit.FifoQueueEvidence.Kind;
+import io.ordeal.histories.audit.FilteredAudit;
+import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.Phrases;
+import io.ordeal.histories.audit.QueueReadEvidence;
+import io.ordeal.histories.audit.Span;
+import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Plain;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a first-in-first-out queue: {@code enqueue}, and {@code dequeue}, which returns nil if the queue is empty. If every
+ * element is enqueued once, and every dequeue of unknown outcome names its element, a history is valid if and only if it is
+ * linearizable. Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013, show that there are only
+ * these violations: an element that was not enqueued, or is dequeued twice; two that are dequeued in the wrong order, or the
+ * second only; and a dequeue that finds the queue empty although something was in it all the time.
+ *
+ * <p>Elements that are enqueued several times are only counted. A dequeue of unknown outcome that names no element may have
+ * removed any. A {@code read} returns the whole queue, the first element first, and must have what is certainly in it, in order,
+ * and nothing that is certainly not.
+ */
+public class FifoAudit implements Audit {
+
+    private final Map<Object, QueuedElement> elements = new LinkedHashMap<>();
+    private final List<Operation> foundEmpty = new ArrayList<>();
+    private final QueueReads reads = new QueueReads();
+    /** By the end of its dequeue: of the elements that had been dequeued by then, the one that was enqueued last. */
+    private final TreeMap<Long, QueuedElement> latest = new TreeMap<>();
+
+    /** Index of the first dequeue that may have removed any element. */
+    private long anyRemoved = Span.NEVER;
+
+    private long enqueued;
+    private long dequeued;
+    private boolean violated;
+
+    protected FifoAudit() {}
+
+    /** Begins to audit a queue. */
+    public static Audit begin() {
+        return new FilteredAudit(new FifoAudit(), true, "enqueue", "dequeue", "read");
+    }
+
+    @Override
+    public void begins(Invocation invocation) {
+        if (invocation.f().equals("enqueue")) {
+            QueuedElement element = element(Values.argument(invocation));
+            element.attempts++;
+            element.begun = Math.min(element.begun, invocation.index());
+        }
+    }
+
+    private QueuedElement element(Object value) {
+        return elements.computeIfAbsent(value, QueuedElement::new);
+    }
+
+    @Override
+    public void ends(Operation operation) {
+        if (operation.f().equals("enqueue")) {
+            enqueueEnds(operation, element(Values.argument(operation.invocation())));
+            return;
+        }
+        if (operation.f().equals("read")) {
+            if (operation.outcome() == Outcome.OK) {
+                reads.add(operation, found(operation));
+                violated |= reads.isViolated();
+            }
+            return;
+        }
+        Object value = Plain.comparable(operation.result());
+        long begun = operation.invokedAt();
+        switch (operation.outcome()) {
+            case OK -> {
+                dequeued++;
+                if (value == null) {
+                    foundEmpty.add(operation);
+                } else {
+                    dequeueEnds(operation, element(value));
+                }
+            }
+            case INFO -> {
+                if (value == null) {
+                    anyRemoved = Math.min(anyRemoved, begun);
+                } else {
+                    QueuedElement element = element(value);
+                    element.perhapsRemoved = Math.min(element.perhapsRemoved, begun);
+                }
+            }
+            case FAIL -> {}
+        }
+    }
+
+    private List<QueuedElement> found(Operation read) {
+        return Values.elements(read.completion().orElseThrow()).stream()
+                .map(this::element)
+                .toList();
+    }
+
+    private void enqueueEnds(Operation operation, QueuedElement element) {
+        switch (operation.outcome()) {
+            case OK -> {
+                enqueued++;
+                Values.checkNoResult(operation);
+                element.other = element.enqueue;
+                element.enqueue = operation;
+            }
+            case INFO -> {
+                if (element.enqueue == null) {
+                    element.enqueue = operation;
+                } else {
+                    element.other = operation;
+                }
+            }
+            case FAIL -> {
+                element.attempts--;
+                element.failed = operation;
+                violated |= element.dequeues > element.attempts;
+            }
+        }
+    }
+
+    private void dequeueEnds(Operation operation, QueuedElement element) {
+        element.dequeues++;
+        element.early |= element.begun == Span.NEVER;
+        if (element.dequeue == null) {
+            element.dequeue = operation;
+            element.overtaking = overtaking(element, operation.invokedAt());
+        } else if (element.repeated == null || element.dequeues <= element.attempts + 1) {
+            element.repeated = operation;
+        }
+        violated |= element.early || element.dequeues > element.attempts || element.overtaking != null;
+        QueuedElement last = latest.isEmpty() ? null : latest.lastEntry().getValue();
+        boolean isLatest = element.begun != Span.NEVER && (last == null || element.begun > last.begun);
+        if (isLatest) {
+            latest.put(operation.endedAt(), element);
+        }
+    }
+
+    /** Returns an element that was enqueued after {@code element}, and dequeued before {@code removed}. */
+    private @Nullable QueuedElement overtaking(QueuedElement element, long removed) {
+        Map.Entry<Long, QueuedElement> before = latest.lowerEntry(removed);
+        return before != null && before.getValue().begun > element.enqueuedBy() ? before.getValue() : null;
+    }
+
+    @Override
+    public boolean isViolated() {
+        return violated;
+    }
+
+    @Override
+    public Finding finding() {
+        var anomalies = new ArrayList<Anomaly>();
+        elements.values().forEach(element -> anomaly(element).ifPresent(anomalies::add));
+        var presence = new QueuePresence(elements.values(), this::removed);
+        foundEmpty.forEach(dequeue -> presence.during(dequeue)
+                .map(present -> present.stream().map(QueuedElement::shown).toList())
+                .ifPresent(present -> anomalies.add(new Anomaly(Kind.NOT_EMPTY, present, dequeue))));
+        anomalies.sort((one, other) -> one.kind().compareTo(other.kind()));
+        var evidence = new FifoQueueEvidence(enqueued, dequeued, anomalies);
+        if (!anomalies.isEmpty()) {
+            return new Finding.Invalid(evidence.summary(), evidence);
+        }
+        QueueReadEvidence read = reads.evidence(presence);
+        if (!read.anomalies().isEmpty()) {
+            return new Finding.Invalid(read.summary(), read);
+        }
+        if (dequeued == 0) {
+            return new Finding.Unknown("no dequeue succeeded", evidence);
+        }
+        return new Finding.Valid(
+                "%s and %s in the same order%s"
+                        .formatted(
+                                Phrases.several(enqueued, "enqueue"),
+                                Phrases.several(dequeued, "dequeue"),
+                                read.readCount() == 0 ? "" : ", and " + Phrases.several(read.readCount(), "read")),
+                evidence);
+    }
+
+    /** Returns the index of the first event after which the element may have left the queue. */
+    private long removed(QueuedElement element) {
+        return element.dequeue == null ? Math.min(element.perhapsRemoved, anyRemoved) : element.dequeue.invokedAt();
+    }
+
+    private Optional<Anomaly> anomaly(QueuedElement element) {
+        var own = new FifoQueueEvidence.Element(
+                element.value,
+                Optional.ofNullable(element.enqueue == null ? element.failed : element.enqueue),
+                Optional.ofNullable(element.dequeue));
+        if (element.dequeue != null && (element.early || element.attempts == 0)) {
+            return Optional.of(
+                    new Anomaly(element.early ? Kind.UNEXPECTED : Kind.DIRTY, List.of(own), element.dequeue));
+        }
+        if (element.repeated != null && element.dequeues > element.attempts) {
+            var other =
+                    new FifoQueueEvidence.Element(element.value, Optional.ofNullable(element.other), Optional.empty());
+            return Optional.of(new Anomaly(
+                    Kind.REPEATED, element.attempts == 1 ? List.of(own) : List.of(own, other), element.repeated));
+        }
+        QueuedElement other = element.dequeue == null ? overtaking(element, removed(element)) : element.overtaking;
+        if (other == null || other.dequeue == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                element.dequeue == null
+                        ? new Anomaly(Kind.LOST, List.of(own, other.shown()), other.dequeue)
+                        : new Anomaly(Kind.REORDERED, List.of(own, other.shown()), element.dequeue));
+    }
+}

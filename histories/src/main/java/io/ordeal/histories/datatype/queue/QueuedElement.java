@@ -1,0 +1,62 @@
+package io.ordeal.histories.datatype.queue;
+
+import io.ordeal.histories.audit.FifoQueueEvidence;
+import io.ordeal.histories.audit.Span;
+import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What is known of an element of a first-in-first-out queue. */
+final class QueuedElement {
+
+    final Object value;
+    /** Index of the first invocation that enqueued it. */
+    long begun = Span.NEVER;
+    /** Enqueues that may have taken effect, and successful dequeues. */
+    int attempts;
+
+    int dequeues;
+
+    @Nullable
+    Operation enqueue;
+    /** Another enqueue that may have taken effect. */
+    @Nullable
+    Operation other;
+
+    @Nullable
+    Operation failed;
+
+    @Nullable
+    Operation dequeue;
+
+    /** The first dequeue for which there was no enqueue left. */
+    @Nullable
+    Operation repeated;
+    /** Index of the first dequeue of unknown outcome that may have removed it. */
+    long perhapsRemoved = Span.NEVER;
+    /** An element that was enqueued later, and dequeued earlier. */
+    @Nullable
+    QueuedElement overtaking;
+
+    boolean early;
+
+    QueuedElement(Object value) {
+        this.value = value;
+    }
+
+    /** Returns it as evidence has it. */
+    FifoQueueEvidence.Element shown() {
+        return new FifoQueueEvidence.Element(value, Optional.ofNullable(enqueue), Optional.ofNullable(dequeue));
+    }
+
+    /** Returns the index of the event since which it was certainly enqueued; never if that may have happened twice. */
+    long enqueuedBy() {
+        return attempts == 1 && enqueue != null && enqueue.outcome() == Outcome.OK ? enqueue.endedAt() : Span.NEVER;
+    }
+
+    /** Returns the index of the event since which it was certainly dequeued; never if it may have been enqueued twice. */
+    long dequeuedBy() {
+        return attempts == 1 && dequeue != null ? dequeue.endedAt() : Span.NEVER;
+    }
+}

@@ -1,0 +1,236 @@
+package io.ordeal.histories.datatype.queue;
+
+import io.ordeal.histories.audit.Amount;
+import io.ordeal.histories.audit.Audit;
+import io.ordeal.histories.audit.FilteredAudit;
+import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.Phrases;
+import io.ordeal.histories.audit.Span;
+import io.ordeal.histories.audit.TotalQueueEvidence;
+import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.format.Edn;
+import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that every element that was enqueued ({@code enqueue}) is dequeued ({@code dequeue}, {@code drain}), and no
+ * others. For this the run must drain the queue in the end. An element may be dequeued more than once, as from a
+ * queue with at-least-once delivery. The order is not checked.
+ *
+ * <p>Like Jepsen's {@code total-queue}, except that
+ *
+ * <ul>
+ *   <li>an element whose enqueue failed must not be dequeued;
+ *   <li>an element that was enqueued after the last dequeue began is not lost;
+ *   <li>a dequeue of unknown outcome may have removed an element, and such a drain, which Jepsen rejects, any number:
+ *       if they explain all lost elements, the finding is unknown;
+ *   <li>the finding is unknown if no element had to be dequeued.
+ * </ul>
+ */
+public final class TotalQueueAudit implements Audit {
+
+    private final Map<Object, Tally> tallies = new LinkedHashMap<>();
+    /** The elements that were enqueued since the last dequeue began. */
+    private final List<Object> sinceLastDequeue = new ArrayList<>();
+
+    private boolean everDequeued;
+    private long crashedDequeues;
+    private long crashedDrains;
+
+    /** The operations on one element. */
+    private static final class Tally {
+        private boolean tried;
+        private long attempts;
+        private long enqueues;
+        private long dequeues;
+        private @Nullable Span enqueue;
+        private @Nullable Span dequeue;
+    }
+
+    private TotalQueueAudit() {}
+
+    /** Begins to audit a queue. */
+    public static Audit begin() {
+        return new FilteredAudit(new TotalQueueAudit(), true, "enqueue", "dequeue", "drain");
+    }
+
+    @Override
+    public void begins(Invocation invocation) {
+        if (!invocation.f().equals("enqueue")) {
+            everDequeued = true;
+            sinceLastDequeue.clear();
+        } else {
+            tally(Values.argument(invocation)).tried = true;
+        }
+    }
+
+    @Override
+    public void ends(Operation operation) {
+        if (!operation.f().equals("enqueue")) {
+            dequeueEnds(operation);
+        } else if (operation.outcome() != Outcome.FAIL) {
+            enqueueEnds(operation);
+        }
+    }
+
+    private void dequeueEnds(Operation operation) {
+        if (operation.outcome() == Outcome.INFO) {
+            crashedDequeues += operation.f().equals("dequeue") ? 1 : 0;
+            crashedDrains += operation.f().equals("drain") ? 1 : 0;
+        }
+        for (Object element : Values.dequeued(operation)) {
+            Tally tally = tally(element);
+            tally.dequeues++;
+            tally.dequeue = Span.of(operation);
+        }
+    }
+
+    private void enqueueEnds(Operation operation) {
+        Values.checkNoResult(operation);
+        Object element = Values.argument(operation.invocation());
+        Tally tally = tally(element);
+        tally.attempts++;
+        if (operation.outcome() == Outcome.OK) {
+            tally.enqueues++;
+            tally.enqueue = Span.of(operation);
+            sinceLastDequeue.add(element);
+        }
+    }
+
+    private Tally tally(Object element) {
+        return tallies.computeIfAbsent(element, _ -> new Tally());
+    }
+
+    @Override
+    public Finding finding() {
+        TotalQueueEvidence evidence = evidence();
+        boolean lost = !evidence.lost().isEmpty() && !evidence.mayHaveBeenTaken();
+        if (lost || !evidence.unexpected().isEmpty()) {
+            return new Finding.Invalid(
+                    Phrases.joined(lost(evidence), unexpected(evidence), duplicated(evidence)), evidence);
+        }
+        if (evidence.acknowledgedCount() == 0) {
+            return new Finding.Unknown("no enqueue succeeded, so no element had to be dequeued", evidence);
+        }
+        if (!everDequeued || evidence.acknowledgedCount() == Amount.total(evidence.late())) {
+            return new Finding.Unknown(
+                    "no dequeue began after an enqueue succeeded; %s enqueued"
+                            .formatted(Phrases.severalWere(evidence.acknowledgedCount(), "element")),
+                    evidence);
+        }
+        if (!evidence.lost().isEmpty()) {
+            return new Finding.Unknown(Phrases.joined(lost(evidence), duplicated(evidence)), evidence);
+        }
+        String late = evidence.late().isEmpty()
+                ? ""
+                : Phrases.severalWere(Amount.total(evidence.late()), "element")
+                        + " enqueued after the last dequeue began";
+        return new Finding.Valid(
+                Phrases.joined(
+                        "%s dequeued, of %s enqueued and %s of unknown outcome"
+                                .formatted(
+                                        Phrases.severalWere(evidence.okCount(), "element"),
+                                        Phrases.figure(evidence.acknowledgedCount()),
+                                        Phrases.figure(evidence.attemptCount() - evidence.acknowledgedCount())),
+                        late,
+                        duplicated(evidence)),
+                evidence);
+    }
+
+    private TotalQueueEvidence evidence() {
+        var lateTimes = new LinkedHashMap<Object, Long>();
+        sinceLastDequeue.forEach(element -> lateTimes.merge(element, 1L, Long::sum));
+        var lost = new ArrayList<Amount>();
+        var late = new ArrayList<Amount>();
+        var unexpected = new ArrayList<Amount>();
+        var duplicated = new ArrayList<Amount>();
+        var recovered = new ArrayList<Amount>();
+        long ok = 0;
+        for (Map.Entry<Object, Tally> entry : tallies.entrySet()) {
+            Object element = entry.getKey();
+            Tally tally = entry.getValue();
+            long missing = Math.max(0, tally.enqueues - tally.dequeues);
+            long excused = Math.min(missing, lateTimes.getOrDefault(element, 0L));
+            note(lost, element, missing - excused);
+            note(late, element, excused);
+            long legal = Math.min(tally.dequeues, tally.attempts);
+            note(tally.attempts == 0 ? unexpected : duplicated, element, tally.dequeues - legal);
+            note(recovered, element, legal - tally.enqueues);
+            ok += legal;
+        }
+        return new TotalQueueEvidence(
+                tallies.values().stream().mapToLong(tally -> tally.attempts).sum(),
+                tallies.values().stream().mapToLong(tally -> tally.enqueues).sum(),
+                ok,
+                lost,
+                unexpected,
+                duplicated,
+                recovered,
+                late,
+                crashedDequeues,
+                crashedDrains);
+    }
+
+    private static void note(List<Amount> amounts, Object element, long times) {
+        if (times > 0) {
+            amounts.add(new Amount(element, times));
+        }
+    }
+
+    private String lost(TotalQueueEvidence evidence) {
+        if (evidence.lost().isEmpty()) {
+            return "";
+        }
+        Object first = evidence.lost().getFirst().value();
+        return "%s lost: %s. Element %s was enqueued by %s, but never dequeued%s"
+                .formatted(
+                        Phrases.severalWere(Amount.total(evidence.lost()), "element"),
+                        Phrases.some(evidence.lost()),
+                        Edn.text(first),
+                        tally(first).enqueue,
+                        otherwise(evidence));
+    }
+
+    private static String otherwise(TotalQueueEvidence evidence) {
+        if (evidence.crashedDrains() > 0) {
+            return ", unless by " + Phrases.several(evidence.crashedDrains(), "drain") + " of unknown outcome";
+        }
+        if (evidence.crashedDequeues() == 0) {
+            return "";
+        }
+        String dequeues = Phrases.several(evidence.crashedDequeues(), "dequeue") + " of unknown outcome";
+        return evidence.mayHaveBeenTaken()
+                ? ", unless by " + dequeues
+                : "; " + dequeues + " cannot have removed all of them";
+    }
+
+    private String unexpected(TotalQueueEvidence evidence) {
+        if (evidence.unexpected().isEmpty()) {
+            return "";
+        }
+        Object first = evidence.unexpected().getFirst().value();
+        return "%s unexpected: %s. Element %s was dequeued by %s, but %s"
+                .formatted(
+                        Phrases.severalWere(Amount.total(evidence.unexpected()), "element"),
+                        Phrases.some(evidence.unexpected()),
+                        Edn.text(first),
+                        tally(first).dequeue,
+                        tally(first).tried ? "every enqueue of it failed" : "it was never enqueued");
+    }
+
+    /** Describes duplicates, which are no violation. */
+    private static String duplicated(TotalQueueEvidence evidence) {
+        return evidence.duplicated().isEmpty()
+                ? ""
+                : "%s, which at-least-once delivery allows: %s"
+                        .formatted(
+                                Phrases.several(Amount.total(evidence.duplicated()), "surplus dequeue"),
+                                Phrases.some(evidence.duplicated()));
+    }
+}

@@ -1,0 +1,82 @@
+package io.ordeal.histories.datatype.register;
+
+import io.ordeal.histories.audit.PlainValue;
+import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An operation on a register, or on a key of a map.
+ *
+ * @param expected the value that the register must have when the operation takes effect, if the operation tells
+ * @param written the value that the operation writes, if it takes effect
+ */
+record RegisterAccess(Operation operation, Optional<PlainValue> expected, Optional<PlainValue> written) {
+
+    private static final int PAIR = 2;
+
+    /** Returns empty if this is no operation on a register. */
+    static Optional<RegisterAccess> of(Operation operation) {
+        return switch (operation.f()) {
+            case "read", "get" ->
+                Optional.of(new RegisterAccess(
+                        operation,
+                        Optional.of(new PlainValue(operation.result())).filter(_ -> operation.outcome() == Outcome.OK),
+                        Optional.empty()));
+            case "write", "put" ->
+                Optional.of(new RegisterAccess(
+                        operation, Optional.empty(), Optional.of(new PlainValue(operation.argument()))));
+            case "cas" ->
+                operation.argument() instanceof List<?> pair && pair.size() == PAIR
+                        ? Optional.of(new RegisterAccess(
+                                operation,
+                                Optional.of(new PlainValue(pair.getFirst())),
+                                Optional.of(new PlainValue(pair.getLast()))))
+                        : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the value that the register had when the operation took effect; empty if that is not known. */
+    Optional<PlainValue> found() {
+        return isOk() ? expected : Optional.empty();
+    }
+
+    boolean isOk() {
+        return operation.outcome() == Outcome.OK;
+    }
+
+    boolean hasFailed() {
+        return operation.outcome() == Outcome.FAIL;
+    }
+
+    /** Index of the invocation. */
+    long begin() {
+        return operation.invokedAt();
+    }
+
+    /** Index of the completion of a successful operation; for others, whose effect may come later, the greatest number. */
+    long end() {
+        return operation.returnedAt();
+    }
+
+    boolean finds(PlainValue value) {
+        return found().equals(Optional.of(value));
+    }
+
+    boolean writes(PlainValue value) {
+        return written.equals(Optional.of(value));
+    }
+
+    /**
+     * Returns the value of the register after a successful operation.
+     *
+     * @param isNilValue whether a read of nil found that value; otherwise it may mean that nothing was read
+     */
+    Optional<PlainValue> left(boolean isNilValue) {
+        return isOk()
+                ? written.or(() -> found().filter(value -> isNilValue || !value.equals(PlainValue.NIL)))
+                : Optional.empty();
+    }
+}

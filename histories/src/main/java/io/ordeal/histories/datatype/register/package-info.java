@@ -1,0 +1,8 @@
+/**
+ * Registers and keys. {@code RegisterFastPath} decides those whose values are unique, {@code RankFastPath} those whose values
+ * have a version number; {@code RegisterExplanation} explains a stale read, a lost update and the like.
+ */
+@NullMarked
+package io.ordeal.histories.datatype.register;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,419 @@
+package io.ordeal.histories.datatype.set;
+
+import io.ordeal.histories.audit.Amount;
+import io.ordeal.histories.audit.Audit;
+import io.ordeal.histories.audit.FilteredAudit;
+import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.Latency;
+import io.ordeal.histories.audit.Moment;
+import io.ordeal.histories.audit.Phrases;
+import io.ordeal.histories.audit.SetFullEvidence;
+import io.ordeal.histories.audit.SetFullEvidence.Stale;
+import io.ordeal.histories.audit.Span;
+import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.format.Edn;
+import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks by all reads ({@code read}) of a set what became of each element that was added ({@code add}): once it is
+ * known to be in the set, reads have it, and it does not disappear. It is known when an add of it succeeds or a read
+ * has it, whichever comes first.
+ *
+ * <p>Like Jepsen's {@code set-full}, with the same outcomes, except that
+ *
+ * <ul>
+ *   <li>an element that a read has before any add of it began that may have taken effect is unexpected, and invalid;
+ *   <li>an element that a read has more than once is duplicated, and invalid, as Jepsen's documentation says;
+ *   <li>whether a read is stale depends on the order of events, not on milliseconds, so that times are not needed;
+ *   <li>another add of the same element does not begin a new history of it;
+ *   <li>a read costs time for its elements only, not for all that were added.
+ * </ul>
+ */
+public final class SetFullAudit implements Audit {
+
+    /** The highest number of stale elements in the evidence. */
+    private static final int MAX_WORST = 8;
+
+    private static final double NANOS_PER_MS = 1e6;
+
+    private final boolean linearizable;
+    private final Map<Object, Element> elements = new LinkedHashMap<>();
+
+    /** The number of reads that ended. */
+    private long reads;
+    /**
+     * The reads that began later than all that ended after them. So the first one with a number above n is the one that
+     * began last of all reads after the n-th.
+     */
+    private final Deque<Read> latestReads = new ArrayDeque<>();
+
+    /** Filled by {@link #finding}, as {@link #duplicated}. */
+    private final Map<Fate, NavigableMap<Object, Element>> byFate = new EnumMap<>(Fate.class);
+
+    private final NavigableMap<Object, Element> duplicated = new TreeMap<>(Values.ORDER);
+
+    /** The number of elements that are known. */
+    private long known;
+    /** The value of {@link #known} when a pending read began, by the index of its invocation. */
+    private final Map<Long, Long> knownBefore = new LinkedHashMap<>();
+
+    private boolean violated;
+
+    private record Read(long number, Moment begun) {}
+
+    /** What became of an element. */
+    private enum Fate {
+        /** Every read that began after it was known has it. */
+        STABLE,
+        /** A read that began after it was known does not have it, but every later one does. */
+        STALE,
+        /** A read that began after it was known does not have it, and no later one does. */
+        LOST,
+        /** No read began after it was known. */
+        NEVER_READ,
+        /** A read has it before an add began that may have taken effect. */
+        UNEXPECTED
+    }
+
+    /** @param linearizable whether stale elements are a violation */
+    private SetFullAudit(boolean linearizable) {
+        this.linearizable = linearizable;
+    }
+
+    /** Begins to audit a set whose reads may be stale. */
+    public static Audit begin() {
+        return new FilteredAudit(new SetFullAudit(false), true, "add", "read");
+    }
+
+    /** Begins to audit a set whose reads must not be stale. */
+    public static Audit linearizable() {
+        return new FilteredAudit(new SetFullAudit(true), true, "add", "read");
+    }
+
+    @Override
+    public void begins(Invocation invocation) {
+        if (invocation.f().equals("add")) {
+            Element element = element(Values.argument(invocation));
+            element.pendingAdds++;
+            if (!element.attempted) {
+                element.attempted = true;
+                element.lastRead = reads;
+                element.known = null;
+                element.present = null;
+                element.absent = null;
+            }
+        } else {
+            knownBefore.put(invocation.index(), known);
+        }
+    }
+
+    @Override
+    public void ends(Operation operation) {
+        if (operation.f().equals("add")) {
+            addEnds(operation);
+            return;
+        }
+        Long before = knownBefore.remove(operation.invokedAt());
+        if (operation.outcome() == Outcome.OK && before != null) {
+            readEnds(Moment.of(operation.invocation()), operation.completion().orElseThrow(), before);
+        }
+    }
+
+    private void addEnds(Operation operation) {
+        Element element = element(Values.argument(operation.invocation()));
+        element.pendingAdds--;
+        if (operation.outcome() == Outcome.FAIL) {
+            violated |= element.isViolated();
+            return;
+        }
+        Values.checkNoResult(operation);
+        element.begun = Math.min(element.begun, operation.invokedAt());
+        if (operation.outcome() == Outcome.OK && element.known == null) {
+            element.known = Moment.of(operation.completion().orElseThrow());
+            known++;
+        }
+    }
+
+    /** @param expected the number of elements that were known when the read began, and must be in it */
+    private void readEnds(Moment begun, Completion completion, long expected) {
+        Moment ended = Moment.of(completion);
+        long missing = expected;
+        for (Object value : Values.elements(completion)) {
+            Element element = element(value);
+            known += element.known == null ? 1 : 0;
+            missing -= element.known != null && element.known.isBefore(begun) ? 1 : 0;
+            element.seen(begun, ended);
+            violated |= element.isViolated();
+        }
+        violated |= linearizable && missing > 0;
+        reads++;
+        while (!latestReads.isEmpty() && latestReads.getLast().begun().isBefore(begun)) {
+            latestReads.removeLast();
+        }
+        latestReads.addLast(new Read(reads, begun));
+    }
+
+    @Override
+    public boolean isViolated() {
+        return violated;
+    }
+
+    private Element element(Object value) {
+        return elements.computeIfAbsent(value, _ -> new Element());
+    }
+
+    /**
+     * What reads say about an element. Reads without it are only considered when the next one has it, or at the end.
+     */
+    private final class Element {
+
+        private boolean attempted;
+        private int pendingAdds;
+        /** Index of the first invocation of an add that may have taken effect. */
+        private long begun = Span.NEVER;
+
+        /** When the first read with the element ended. */
+        private @Nullable Moment firstSeen;
+        /** When an add succeeded or a read with the element ended, whichever came first. */
+        private @Nullable Moment known;
+        /** When the read began that began last of those with the element. */
+        private @Nullable Moment present;
+        /** When the read began that began last of those without it. */
+        private @Nullable Moment absent;
+        /** The number of the last read that was considered. */
+        private long lastRead;
+
+        /** How often the last read that was considered has the element. */
+        private long times;
+
+        private long mostTimes;
+        private @Nullable Moment mostSeen;
+
+        /** The read that is about to be counted has the element, perhaps several times. */
+        void seen(Moment readBegun, Moment readEnded) {
+            if (lastRead == reads + 1) {
+                times++;
+            } else {
+                considerReadsWithout();
+                lastRead = reads + 1;
+                times = 1;
+            }
+            if (times > mostTimes) {
+                mostTimes = times;
+                mostSeen = readEnded;
+            }
+            firstSeen = firstSeen == null ? readEnded : firstSeen;
+            known = known == null ? readEnded : known;
+            present = present == null || present.isBefore(readBegun) ? readBegun : present;
+        }
+
+        void considerReadsWithout() {
+            for (Read read : latestReads) {
+                if (read.number() > lastRead) {
+                    absent = absent == null || absent.isBefore(read.begun()) ? read.begun() : absent;
+                    break;
+                }
+            }
+            lastRead = Math.max(lastRead, reads);
+        }
+
+        /**
+         * Returns whether the element is certainly duplicated or unexpected: a read has it, and no add can explain
+         * it.
+         */
+        boolean isViolated() {
+            return mostTimes > 1 || (firstSeen != null && begun == Span.NEVER && pendingAdds == 0);
+        }
+
+        Fate fate() {
+            if (firstSeen != null && firstSeen.index() < begun) {
+                return Fate.UNEXPECTED;
+            }
+            boolean missing = absent != null && known != null && known.isBefore(absent);
+            if (present != null && (absent == null || absent.isBefore(present))) {
+                return missing ? Fate.STALE : Fate.STABLE;
+            }
+            return missing ? Fate.LOST : Fate.NEVER_READ;
+        }
+
+        Moment known() {
+            return Objects.requireNonNull(known);
+        }
+
+        Moment absent() {
+            return Objects.requireNonNull(absent);
+        }
+
+        OptionalLong staleNanos() {
+            return known().until(absent());
+        }
+    }
+
+    @Override
+    public Finding finding() {
+        for (Fate fate : Fate.values()) {
+            byFate.put(fate, new TreeMap<>(Values.ORDER));
+        }
+        elements.forEach((value, element) -> {
+            element.considerReadsWithout();
+            with(element.fate()).put(value, element);
+            if (element.mostTimes > 1) {
+                duplicated.put(value, element);
+            }
+        });
+        SetFullEvidence evidence = evidence();
+        String violations = Phrases.joined(
+                lost(), unexpected(), duplicated(evidence.duplicated()), linearizable ? stale(evidence) : "");
+        if (!violations.isEmpty()) {
+            return new Finding.Invalid(violations, evidence);
+        }
+        if (evidence.stableCount() == 0) {
+            String some = Phrases.several(evidence.attemptCount(), "element");
+            return new Finding.Unknown(
+                    reads == 0
+                            ? "the set was never read; " + some + " may have been added"
+                            : "no read shows what became of " + some,
+                    evidence);
+        }
+        String stable = "%s of %s stable, %s never read"
+                .formatted(
+                        Phrases.figure(evidence.stableCount()),
+                        Phrases.severalAre(evidence.attemptCount(), "element"),
+                        Phrases.figure(evidence.neverRead().size()));
+        return new Finding.Valid(Phrases.joined(stable, stale(evidence)), evidence);
+    }
+
+    private NavigableMap<Object, Element> with(Fate fate) {
+        return Objects.requireNonNull(byFate.get(fate));
+    }
+
+    private SetFullEvidence evidence() {
+        Map<Object, Element> stable = with(Fate.STABLE);
+        Map<Object, Element> stale = with(Fate.STALE);
+        LongStream notStale =
+                stable.values().stream().flatMapToLong(element -> element.known().until(element.known()).stream());
+        LongStream staleNanos = stale.values().stream().flatMapToLong(element -> element.staleNanos().stream());
+        LongStream lostNanos = with(Fate.LOST).values().stream()
+                .flatMapToLong(element ->
+                        element.known().until(element.present == null ? element.known() : element.present).stream());
+        return new SetFullEvidence(
+                elements.values().stream().filter(element -> element.attempted).count(),
+                (long) stable.size() + stale.size(),
+                List.copyOf(stale.keySet()),
+                List.copyOf(with(Fate.LOST).keySet()),
+                List.copyOf(with(Fate.NEVER_READ).keySet()),
+                List.copyOf(with(Fate.UNEXPECTED).keySet()),
+                duplicated.entrySet().stream()
+                        .map(entry -> new Amount(entry.getKey(), entry.getValue().mostTimes))
+                        .toList(),
+                worst(stale),
+                Latency.ofNanos(LongStream.concat(notStale, staleNanos).toArray()),
+                Latency.ofNanos(lostNanos.toArray()));
+    }
+
+    private static List<Stale> worst(Map<Object, Element> stale) {
+        return stale.entrySet().stream()
+                .sorted(Comparator.comparingLong(
+                        entry -> -entry.getValue().staleNanos().orElse(0)))
+                .limit(MAX_WORST)
+                .map(entry -> {
+                    Element element = entry.getValue();
+                    OptionalLong nanos = element.staleNanos();
+                    return new Stale(
+                            entry.getKey(),
+                            element.known(),
+                            element.absent(),
+                            nanos.isPresent()
+                                    ? OptionalDouble.of(nanos.getAsLong() / NANOS_PER_MS)
+                                    : OptionalDouble.empty());
+                })
+                .toList();
+    }
+
+    private String lost() {
+        NavigableMap<Object, Element> lost = with(Fate.LOST);
+        if (lost.isEmpty()) {
+            return "";
+        }
+        Element first = lost.firstEntry().getValue();
+        return missing("lost", lost.keySet(), lost.firstKey(), first.known(), first.absent(), "")
+                + ", nor does any later read";
+    }
+
+    /** @param later how much later the read began, between commas; empty if that is not known */
+    private static String missing(
+            String fate, Collection<Object> all, Object element, Moment known, Moment absent, String later) {
+        return "%s %s: %s. Element %s was known by event %s, but process %s's read that began at event %s%s does not have it"
+                .formatted(
+                        Phrases.severalWere(all.size(), "element"),
+                        fate,
+                        Phrases.someOf(all),
+                        Edn.text(element),
+                        known.index(),
+                        absent.process(),
+                        absent.index(),
+                        later);
+    }
+
+    private static String stale(SetFullEvidence evidence) {
+        if (evidence.stale().isEmpty()) {
+            return "";
+        }
+        Stale worst = evidence.worst().getFirst();
+        String later = worst.latencyMs().isPresent()
+                ? ", " + Phrases.millis(worst.latencyMs().getAsDouble()) + " later,"
+                : "";
+        return missing("stale", evidence.stale(), worst.element(), worst.known(), worst.missing(), later);
+    }
+
+    private String unexpected() {
+        NavigableMap<Object, Element> unexpected = with(Fate.UNEXPECTED);
+        if (unexpected.isEmpty()) {
+            return "";
+        }
+        Element first = unexpected.firstEntry().getValue();
+        Moment seen = Objects.requireNonNull(first.firstSeen);
+        return "%s unexpected: %s. Process %s's read that ended at event %s has element %s, but %s"
+                .formatted(
+                        Phrases.severalWere(unexpected.size(), "element"),
+                        Phrases.someOf(unexpected.keySet()),
+                        seen.process(),
+                        seen.index(),
+                        Edn.text(unexpected.firstKey()),
+                        Phrases.whyUnexpected(first.attempted, first.begun));
+    }
+
+    private String duplicated(List<Amount> amounts) {
+        if (duplicated.isEmpty()) {
+            return "";
+        }
+        Element first = duplicated.firstEntry().getValue();
+        Moment seen = Objects.requireNonNull(first.mostSeen);
+        return "%s duplicated: %s. Process %s's read that ended at event %s has %s copies of element %s"
+                .formatted(
+                        Phrases.severalWere(duplicated.size(), "element"),
+                        Phrases.some(amounts),
+                        seen.process(),
+                        seen.index(),
+                        Phrases.figure(first.mostTimes),
+                        Edn.text(duplicated.firstKey()));
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Checking a history while it is recorded, in bounded memory.
- */
-@NullMarked
-package io.ordeal.histories.online;
-
-import org.jspecify.annotations.NullMarked;

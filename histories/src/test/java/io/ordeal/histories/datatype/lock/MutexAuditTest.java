@@ -1,0 +1,45 @@
+package io.ordeal.histories.datatype.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.histories.audit.Auditing;
+import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.Script;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A lock that the store takes back after ten seconds. Events are a millisecond apart. */
+class MutexAuditTest {
+
+    private final Script history = new Script();
+
+    private Finding finding() {
+        history.does(1, "acquire", 10_000L, 1L)
+                .does(2, "acquire", 10_000L, 2L)
+                .does(1, "release", null, null)
+                .does(2, "release", null, null);
+        return Script.finding(new Auditing(MutexAudit.begin()), history.events());
+    }
+
+    @Test
+    void secondHolderIsFound() {
+        assertThat(finding().words()).startsWith("1 double grant. However, process 2 acquired it, too");
+    }
+
+    /** Both asked for the lock at the same time, so that neither token is older. */
+    @Test
+    void tokenOfTwoHoldersIsFound() {
+        history.invoke(1, "acquire").invoke(2, "acquire").ok(1, "acquire", 7L);
+        history.invoke(1, "release").ok(1, "release", null).ok(2, "acquire", 7L).does(2, "release", null, null);
+        assertThat(Script.finding(new Auditing(MutexAudit.begin()), history.events())
+                        .words())
+                .startsWith("1 fencing token of two holders. However, process 2 got 7, too");
+    }
+
+    /** Clocks of another tool may have been changed by any time. */
+    @Test
+    void leaseMayEndEarlyByAWrongClock() {
+        history.nemesis("bump-clock", Map.of("n1", 20_000L));
+        assertThat(finding()).isInstanceOf(Finding.Valid.class);
+    }
+}
