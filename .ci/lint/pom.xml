@@ -199,6 +199,7 @@
                 <root>${project.basedir}/../../docker/src/main/java</root>
                 <root>${project.basedir}/../../docker/src/test/java</root>
                 <root>${project.basedir}/../../harness/src/main/java</root>
+                <root>${project.basedir}/../../harness/src/main/released</root>
                 <root>${project.basedir}/../../harness/src/test/java</root>
                 <root>${project.basedir}/../../lab/src/main/java</root>
                 <root>${project.basedir}/../../lab/src/test/java</root>

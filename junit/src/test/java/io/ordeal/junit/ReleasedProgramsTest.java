@@ -97,6 +97,7 @@ class ReleasedProgramsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void runIsTracedAndTriedAgain() throws IOException {
         TestPlan plan = plan(7).toBuilder()
                 .schedule(List.of("kill"), Schedule.parse("1s kill n2\n2s start"))

@@ -4,7 +4,6 @@ import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestCommandLine;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.shrink.RunShrinker;
 import io.ordeal.harness.shrink.RunShrinker.Smallest;
 import io.ordeal.harness.store.RunFolder;
@@ -161,9 +160,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
     private static void print(Smallest smallest, PrintWriter out) {
         TestPlan plan = smallest.plan();
-        smallest.results()
-                .ifPresent(results -> RunSummary.print(
-                        new CompletedRun(plan, smallest.folder(), results, Optional.empty()), RunNotes.NONE, out));
+        smallest.run().ifPresent(run -> RunSummary.print(run, RunNotes.NONE, out));
         out.println();
         out.println(String.format(
                 Locale.ROOT,

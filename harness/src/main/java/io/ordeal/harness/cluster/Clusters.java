@@ -18,6 +18,7 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.real.RealTimeline;
 import io.ordeal.harness.sim.SimulatedCluster;
+import io.ordeal.harness.sim.SimulatedCluster.Traced;
 import io.ordeal.harness.workload.EtcdV3Calls;
 import io.ordeal.harness.workload.TemplateCalls;
 import io.ordeal.harness.workload.Workload;
@@ -198,19 +199,21 @@ public final class Clusters {
     /**
      * Opens the cluster of {@code plan}.
      *
+     * @param traced the node of a simulated cluster that tells what it does
      * @param nodes folder for the files of the nodes
      * @param progress gets a line for each step that takes time
      * @throws ClusterException if it does not start
      */
-    public static OpenCluster open(TestPlan plan, ClusterOptions options, Path nodes, Consumer<String> progress) {
+    public static OpenCluster open(
+            TestPlan plan, ClusterOptions options, Optional<Traced> traced, Path nodes, Consumer<String> progress) {
         return switch (plan.cluster()) {
-            case SIM -> simulatesPrograms(plan) ? programs(plan, nodes) : simulated(plan, options, nodes);
+            case SIM -> simulatesPrograms(plan) ? programs(plan, nodes) : simulated(plan, options, traced, nodes);
             case DOCKER -> containers(plan, options, nodes, progress);
         };
     }
 
-    private static OpenCluster simulated(TestPlan plan, ClusterOptions options, Path nodes) {
-        var cluster = SimulatedCluster.start(plan.nodes(), plan.seed(), plan.shortcuts());
+    private static OpenCluster simulated(TestPlan plan, ClusterOptions options, Optional<Traced> traced, Path nodes) {
+        var cluster = SimulatedCluster.start(plan.nodes(), plan.seed(), plan.shortcuts(), traced);
         Supplier<List<String>> violations = options.checksInside() ? cluster::findings : List::of;
         return new OpenCluster(
                 cluster,

@@ -1,6 +1,8 @@
 package io.ordeal.harness.runner;
 
 import io.ordeal.harness.events.StateCounts;
+import io.ordeal.harness.explain.Explanation;
+import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.verdict.FailureSignature;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.RunResults;
@@ -8,6 +10,7 @@ import io.ordeal.harness.verdict.Stats;
 import io.ordeal.harness.verdict.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -99,67 +102,57 @@ public record EndedRun(
                 other);
     }
 
-    /** What a run is known by before it has ended. */
-    record Begun(long number, long seed, Path folder, long nanos) {
-
-        EndedRun ended(RunResults results) {
-            Verdict verdict = results.verdict();
-            var checkers = new TreeSet<String>();
-            var valid = new TreeSet<String>();
-            var why = new StringJoiner("; ");
-            for (Finding finding : results.findings()) {
-                if (finding.verdict() == Verdict.VALID) {
-                    valid.add(finding.checker());
-                } else if (finding.decides(verdict)) {
-                    checkers.add(finding.checker());
-                    why.add(finding.checker() + ": " + finding.summary());
-                }
+    /** Returns what a series remembers of a run. */
+    static EndedRun of(long number, CompletedRun run, Duration took) {
+        RunResults results = run.results();
+        Verdict verdict = results.verdict();
+        var checkers = new TreeSet<String>();
+        var valid = new TreeSet<String>();
+        var why = new StringJoiner("; ");
+        for (Finding finding : results.findings()) {
+            if (finding.verdict() == Verdict.VALID) {
+                valid.add(finding.checker());
+            } else if (finding.decides(verdict)) {
+                checkers.add(finding.checker());
+                why.add(finding.checker() + ": " + finding.summary());
             }
-            return new EndedRun(
-                    number,
-                    seed,
-                    Outcome.valueOf(verdict.name()),
-                    FailureSignature.of(results.findings())
-                            .map(FailureSignature::text)
-                            .orElse(String.join(", ", checkers)),
-                    why.toString(),
-                    verdict == Verdict.INVALID ? explanation(results) : "",
-                    checkers,
-                    valid,
-                    results.stats().getLast(),
-                    results.states(),
-                    results.recovery(),
-                    took(),
-                    Optional.of(folder));
         }
+        List<Explanation> explanations = verdict == Verdict.INVALID ? results.explanations() : List.of();
+        return new EndedRun(
+                number,
+                run.plan().seed(),
+                Outcome.valueOf(verdict.name()),
+                FailureSignature.of(results.findings())
+                        .map(FailureSignature::text)
+                        .orElse(String.join(", ", checkers)),
+                why.toString(),
+                explanations.isEmpty()
+                        ? ""
+                        : String.join(" ", explanations.getFirst().sentences()),
+                checkers,
+                valid,
+                results.stats().getLast(),
+                results.states(),
+                results.recovery(),
+                took,
+                Optional.of(run.folder().path()));
+    }
 
-        private static String explanation(RunResults results) {
-            return results.explanations().stream()
-                    .findFirst()
-                    .map(explanation -> String.join(" ", explanation.sentences()))
-                    .orElse("");
-        }
-
-        EndedRun broken(Throwable failure) {
-            String signature = failure.getClass().getSimpleName();
-            return new EndedRun(
-                    number,
-                    seed,
-                    Outcome.BROKEN,
-                    signature,
-                    failure.toString(),
-                    "",
-                    Set.of(),
-                    Set.of(),
-                    NO_OPERATIONS,
-                    StateCounts.NONE,
-                    Optional.empty(),
-                    took(),
-                    Optional.of(folder));
-        }
-
-        private Duration took() {
-            return Duration.ofNanos(System.nanoTime() - nanos);
-        }
+    /** Returns the same of a run that has reached no verdict. */
+    static EndedRun broken(long number, RunExecution run, Throwable failure, Duration took) {
+        return new EndedRun(
+                number,
+                run.plan().seed(),
+                Outcome.BROKEN,
+                failure.getClass().getSimpleName(),
+                failure.toString(),
+                "",
+                Set.of(),
+                Set.of(),
+                NO_OPERATIONS,
+                StateCounts.NONE,
+                Optional.empty(),
+                took,
+                Optional.of(run.folder().path()));
     }
 }

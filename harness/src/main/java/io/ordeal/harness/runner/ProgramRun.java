@@ -6,6 +6,7 @@ import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
+import io.ordeal.harness.sim.SimulatedCluster.Traced;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.histories.format.HistoryReader;
 import io.ordeal.histories.format.Truncation;
@@ -16,7 +17,6 @@ import io.ordeal.jvm.machine.ProcessTrace;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.VirtualDisk;
-import io.ordeal.nemesis.topology.NodeName;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -59,10 +59,10 @@ final class ProgramRun {
     /** JVMs that wait for a run. */
     private static final Deque<Process> IDLE = new ArrayDeque<>();
 
-    private ProgramRun() {}
-
     /** The name of the node whose trace is wanted, and then that trace. */
     private static final String TRACE = "trace.txt";
+
+    private ProgramRun() {}
 
     /** Returns whether a plan has to be performed by another JVM. */
     static boolean isNeededFor(TestPlan plan) {
@@ -76,27 +76,23 @@ final class ProgramRun {
      * @param listener gets all events once the run has ended
      * @throws ClusterException if the run is not possible
      */
-    static void perform(TestPlan plan, Path nodes, BooleanSupplier interrupt, RunListener listener) {
+    static void perform(
+            TestPlan plan, Optional<Traced> traced, Path nodes, BooleanSupplier interrupt, RunListener listener) {
         try {
             var folder = new RunFolder(VirtualDisk.newFolder());
             folder.writePlan(plan);
+            Path trace = folder.path().resolve(TRACE);
+            if (traced.isPresent()) {
+                Files.writeString(trace, traced.get().node().value());
+            }
             perform(folder, nodes, interrupt, listener);
+            if (traced.isPresent()) {
+                double end = traced.get().until().toNanos() / 1e9;
+                Files.readAllLines(trace).stream()
+                        .takeWhile(line -> Double.parseDouble(line.strip().split(" ", 2)[0]) <= end)
+                        .forEach(traced.get().lines());
+            }
             folder.remove();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Performs a plan, and returns what a node has done: a line for each thing, with its time. */
-    static List<String> trace(TestPlan plan, NodeName node, RunListener listener) {
-        try {
-            var folder = new RunFolder(VirtualDisk.newFolder());
-            folder.writePlan(plan);
-            Path trace = Files.writeString(folder.path().resolve(TRACE), node.value());
-            perform(folder, folder.path().resolve("traced"), () -> false, listener);
-            List<String> lines = Files.readAllLines(trace);
-            folder.remove();
-            return lines;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,9 +106,7 @@ final class ProgramRun {
             throw new ClusterException(Files.readString(problem));
         }
         if (Files.exists(folder.nodes())) {
-            if (Files.exists(nodes)) {
-                RunFolder.remove(nodes);
-            }
+            RunFolder.remove(nodes);
             Files.move(folder.nodes(), nodes);
         }
         long events = complete || Files.size(folder.history()) > 0 ? read(folder.history(), listener) : 0;
@@ -245,12 +239,12 @@ final class ProgramRun {
         var folder = new RunFolder(Path.of(name));
         TestPlan plan = folder.readPlan();
         Files.createDirectories(folder.nodes());
-        var execution = new RunExecution(plan, false, ClusterOptions.STANDARD, folder, event -> {
+        var execution = new RunExecution(plan, false, ClusterOptions.STANDARD, Optional.empty(), folder, event -> {
             if (event.index() == 0) {
                 ProgramSimulation.current().beginTrace();
             }
         });
-        execution.run(() -> false);
+        execution.record(() -> false);
         execution.files().requireStored();
     }
 }

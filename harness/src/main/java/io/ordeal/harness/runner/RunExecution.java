@@ -6,12 +6,15 @@ import io.ordeal.harness.cluster.OpenCluster;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.events.ClockHistory;
 import io.ordeal.harness.events.ClusterEvents;
+import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.report.Report;
 import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.runner.RunSeries.Kept;
+import io.ordeal.harness.runner.Runner.CompletedRun;
+import io.ordeal.harness.sim.SimulatedCluster.Traced;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.RunAnalysis;
 import io.ordeal.harness.verdict.RunResults;
@@ -26,6 +29,7 @@ import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,19 +41,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A plan on its way from a new folder to a verdict: it is performed, analysed, and stored as far as it is kept. */
-final class RunExecution implements RunListener {
+/**
+ * The one way to perform a plan: in a folder, on the image that it names, to a verdict, of whose files as many are stored as the
+ * caller keeps. Single runs, series, suites, the trials of a search, traces and JUnit tests differ only in what they ask of it.
+ */
+public final class RunExecution {
 
     private final boolean drawn;
-    private final Workload workload;
+    private final Supplier<Workload> workloads;
     private final Function<Path, OpenCluster> opening;
     private final RunFiles files;
-    private final RunFiles.Writing begun;
     private final RunListener listener;
     private final History.Pairing pairing = new History.Pairing();
     private final List<String> leftOut = new ArrayList<>();
     private TestPlan plan;
-    private History history = pairing.history();
+    private Optional<Traced> traced = Optional.empty();
+    private RunFiles.Writing atFirstEvent = () -> {};
     private List<String> violations = List.of();
     private long nodeNanos;
 
@@ -60,35 +67,59 @@ final class RunExecution implements RunListener {
      * @param drawn whether the schedule was drawn, so that faults that the host cannot inject may be left out
      * @param opening gets the folder for the files of the nodes
      * @param folder has the plan
-     * @param begun is written at the first event, when nothing can refuse the plan any more
      */
     RunExecution(
             TestPlan plan,
             boolean drawn,
-            Workload workload,
+            Supplier<Workload> workloads,
             Function<Path, OpenCluster> opening,
             RunFolder folder,
-            RunFiles.Writing begun,
             RunListener listener) {
         this.plan = plan;
         this.drawn = drawn;
-        this.workload = workload;
+        this.workloads = workloads;
         this.opening = opening;
         this.files = new RunFiles(folder);
-        this.begun = begun;
         this.listener = listener;
     }
 
     /** A run with the workload that its plan names, on the cluster that it asks for. */
-    RunExecution(TestPlan plan, boolean drawn, ClusterOptions options, RunFolder folder, RunListener listener) {
+    RunExecution(
+            TestPlan plan,
+            boolean drawn,
+            ClusterOptions options,
+            Optional<Traced> traced,
+            RunFolder folder,
+            RunListener listener) {
         this(
                 plan,
                 drawn,
-                Workloads.of(plan),
-                nodes -> Clusters.open(plan, options, nodes, listener::onProgress),
+                () -> Workloads.of(plan),
+                nodes -> Clusters.open(plan, options, traced, nodes, listener::onProgress),
                 folder,
-                () -> {},
                 listener);
+        this.traced = traced;
+    }
+
+    /** Prepares a run in a new folder of a store. Faults that this host cannot inject are left out of a drawn schedule. */
+    static RunExecution inStore(Path store, TestPlan given, ClusterOptions options, RunListener listener)
+            throws IOException {
+        TestPlan plan = given.ranOn(Clusters.image(given, options, listener::onProgress));
+        RunFolder folder = RunFolder.create(store, plan, Instant.now());
+        return new RunExecution(plan, SupportedFaults.isDrawn(given), options, Optional.empty(), folder, listener);
+    }
+
+    /** Prepares a run with exactly the schedule of its plan, in a folder that the caller chooses and may discard. */
+    public static RunExecution in(RunFolder folder, TestPlan given) throws IOException {
+        return in(folder, given, Optional.empty(), _ -> {});
+    }
+
+    static RunExecution in(RunFolder folder, TestPlan given, Optional<Traced> traced, RunListener listener)
+            throws IOException {
+        TestPlan plan = given.ranOn(Clusters.image(given, listener::onProgress));
+        Files.createDirectories(folder.nodes());
+        folder.writePlan(plan);
+        return new RunExecution(plan, false, ClusterOptions.STANDARD, traced, folder, listener);
     }
 
     /** The plan; once it is performed, with the faults that the cluster supports. */
@@ -101,8 +132,8 @@ final class RunExecution implements RunListener {
         return leftOut;
     }
 
-    History history() {
-        return history;
+    RunFolder folder() {
+        return files.folder();
     }
 
     RunFiles files() {
@@ -111,35 +142,65 @@ final class RunExecution implements RunListener {
 
     /**
      * Opens a cluster, runs the plan on it, writes the history as it happens, and judges it. If the cluster fails after a
-     * violation, or cannot be closed, the history counts, and {@link RunFiles#failure} says what happened.
+     * violation, or cannot be closed, the history counts, and the result says what happened.
      *
-     * @param threads for the checkers
+     * @param interrupt ends the run early when it returns true; its faults are healed first
+     * @throws InvalidPlanException if the plan cannot be carried out
      */
-    RunResults perform(BooleanSupplier interrupt, int threads) throws IOException {
-        run(interrupt);
-        ClusterEvents nodeEvents = ClusterEvents.read(files.folder().nodes(), nodeNanos, ClockHistory.of(history));
-        return RunAnalysis.analyze(
+    public CompletedRun perform(BooleanSupplier interrupt) throws IOException {
+        return perform(interrupt, 1);
+    }
+
+    private CompletedRun perform(BooleanSupplier interrupt, int threads) throws IOException {
+        Workload workload = workloads.get();
+        run(workload, interrupt);
+        History history = pairing.history();
+        ClusterEvents nodeEvents = ClusterEvents.read(folder().nodes(), nodeNanos, ClockHistory.of(history));
+        return completed(RunAnalysis.analyze(
                 plan,
                 workload,
                 history,
                 new WhiteBoxFindings(violations, nodeEvents),
-                Limits.standard().withThreads(threads));
+                Limits.standard().withThreads(threads)));
     }
 
-    /** Runs the plan, and writes the history. */
-    void run(BooleanSupplier interrupt) {
+    /**
+     * Performs a run beside which there is no other, and stores all of it. Its checkers have all processors, and it is the latest of
+     * its store from its first event on, when nothing can refuse the plan any more.
+     */
+    CompletedRun performAlone(Path store, BooleanSupplier interrupt) throws IOException {
+        listener.onStart(plan);
+        atFirstEvent = () -> folder().becomeLatest(store);
+        try {
+            return store(perform(interrupt, Runtime.getRuntime().availableProcessors()), Kept.ALL);
+        } catch (InvalidPlanException e) {
+            folder().remove();
+            throw e;
+        }
+    }
+
+    private CompletedRun completed(RunResults results) {
+        return new CompletedRun(plan, folder(), results, files.failure());
+    }
+
+    /** Runs the plan and writes the history, which is not judged here. */
+    void record(BooleanSupplier interrupt) {
+        run(workloads.get(), interrupt);
+    }
+
+    private void run(Workload workload, BooleanSupplier interrupt) {
+        files.open();
         if (ProgramRun.isNeededFor(plan)) {
             try (files) {
-                ProgramRun.perform(plan, files.folder().nodes(), interrupt, this);
+                ProgramRun.perform(plan, traced, folder().nodes(), interrupt, new Recording());
             }
-            history = pairing.history();
             return;
         }
         Supplier<List<String>> found = List::of;
         try (files;
-                var open = opening.apply(files.folder().nodes())) {
+                var open = opening.apply(folder().nodes())) {
             nodeNanos = open.nodeNanos().getAsLong();
-            files.attempt(() -> ClusterEvents.writeBegin(files.folder().nodes(), nodeNanos));
+            files.attempt(() -> ClusterEvents.writeBegin(folder().nodes(), nodeNanos));
             found = open.violations();
             if (plan.cluster() != ClusterKind.SIM) { // A simulated run can be repeated.
                 files.writeSoon(open.cluster().timeline());
@@ -152,7 +213,7 @@ final class RunExecution implements RunListener {
                     workload,
                     open.cluster(),
                     open.clients().apply(workload),
-                    this,
+                    new Recording(),
                     () -> earlyEnd(open.violations().get(), interrupt));
             conclusive = true;
             if (plan.cluster() != ClusterKind.SIM) {
@@ -164,7 +225,6 @@ final class RunExecution implements RunListener {
             }
             files.failed(e);
         }
-        history = pairing.history();
         violations = List.copyOf(found.get());
     }
 
@@ -175,7 +235,7 @@ final class RunExecution implements RunListener {
         cluster.timeline().runUntil(() -> observed.get() != null);
         for (NodeName node : observed.get()) {
             listener.onProgress("the process of %s has ended by itself; its output is in %s"
-                    .formatted(node, files.folder().nodes().resolve(node.value())));
+                    .formatted(node, folder().nodes().resolve(node.value())));
         }
     }
 
@@ -184,59 +244,80 @@ final class RunExecution implements RunListener {
         if (!supported.equals(plan)) {
             plan = supported;
             leftOut.forEach(listener::onProgress);
-            files.attempt(() -> files.folder().writePlan(plan));
+            files.attempt(() -> folder().writePlan(plan));
         }
     }
 
     /** Returns why a run is to end now: a violation comes before an interrupt. */
-    static Optional<String> earlyEnd(List<String> violations, BooleanSupplier interrupt) {
+    private static Optional<String> earlyEnd(List<String> violations, BooleanSupplier interrupt) {
         return violations.isEmpty()
                 ? Optional.of(TestRun.INTERRUPTED).filter(_ -> interrupt.getAsBoolean())
                 : Optional.of(TestRun.VIOLATION);
     }
 
-    @Override
-    public void onEvent(Event event) {
-        onEvent(event, Optional.empty());
-    }
+    /** Takes the events to the file, to the history and to the listener. */
+    private final class Recording implements RunListener {
 
-    @Override
-    public void onEvent(Event event, Optional<Responder> responder) {
-        if (event.index() == 0) {
-            files.attempt(begun);
+        @Override
+        public void onEvent(Event event) {
+            onEvent(event, Optional.empty());
         }
-        files.append(event, responder);
-        pairing.add(event, responder);
-        listener.onEvent(event, responder);
+
+        @Override
+        public void onEvent(Event event, Optional<Responder> responder) {
+            if (event.index() == 0) {
+                files.attempt(atFirstEvent);
+            }
+            files.append(event, responder);
+            pairing.add(event, responder);
+            listener.onEvent(event, responder);
+        }
+
+        @Override
+        public void onAlert(Alert alert) {
+            conclusive |= alert instanceof Alert.Violation;
+            listener.onAlert(alert);
+        }
     }
 
-    @Override
-    public void onAlert(Alert alert) {
-        conclusive |= alert instanceof Alert.Violation;
-        listener.onAlert(alert);
+    /**
+     * Writes what is kept, the most useful file first. A file that cannot be made does not change the verdict, and is the failure of
+     * the run that this returns.
+     */
+    CompletedRun store(CompletedRun run, Kept kept) throws IOException {
+        return store(run, kept, folder());
     }
 
-    /** Writes what is kept, the most useful file first. A file that cannot be made does not change the verdict. */
-    void store(RunResults results, Kept kept) throws IOException {
-        RunFolder folder = files.folder();
+    /** @param home where the files will be, for the commands in the report */
+    private CompletedRun store(CompletedRun run, Kept kept, RunFolder home) throws IOException {
+        RunFolder folder = folder();
         if (kept == Kept.NOTHING) {
             folder.remove();
-            return;
+            return run;
         }
-        files.attempt(() -> folder.writeResults(results));
+        files.attempt(() -> folder.writeResults(run.results()));
         if (kept == Kept.HISTORY) {
             files.attempt(folder::removeNodes);
         } else {
-            storeReport(results);
+            storeReport(run.results(), home);
         }
-        files.attempt(kept == Kept.ALL ? () -> folder.writeEdn(history) : folder::compressHistory);
+        files.attempt(kept == Kept.ALL ? () -> folder.writeEdn(run.results().history()) : folder::compressHistory);
+        return completed(run.results());
     }
 
-    private void storeReport(RunResults results) {
-        RunFolder folder = files.folder();
+    /** Stores all of what {@link #perform} has returned, and moves it to another folder, where it replaces an earlier run. */
+    public CompletedRun keep(CompletedRun run, RunFolder target) throws IOException {
+        store(run, Kept.ALL, target);
+        files.requireStored();
+        folder().moveInto(target);
+        return new CompletedRun(plan, target, run.results(), Optional.empty());
+    }
+
+    private void storeReport(RunResults results, RunFolder home) {
+        RunFolder folder = folder();
         try {
             files.attempt(() -> folder.writeMinimalHistory(results));
-            files.attempt(() -> folder.writeReport(Report.html(plan, leftOut, Instant.now(), results, folder.path())));
+            files.attempt(() -> folder.writeReport(Report.html(plan, leftOut, Instant.now(), results, home.path())));
         } catch (RuntimeException e) {
             listener.onProgress("cannot write all files; the verdict is not affected: " + e);
         }

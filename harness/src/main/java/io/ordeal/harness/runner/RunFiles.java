@@ -24,10 +24,13 @@ final class RunFiles implements AutoCloseable {
     private Executor later = _ -> {};
     private Optional<Throwable> failure = Optional.empty();
 
-    /** Creates the file of the history. */
     RunFiles(RunFolder folder) {
         this.folder = folder;
         this.historyFile = folder.history();
+    }
+
+    /** Creates the file of the history. */
+    void open() {
         attempt(
                 historyFile,
                 () -> history = Optional.of(HistoryWriter.create(historyFile, writing -> later.execute(writing))

@@ -2,17 +2,16 @@ package io.ordeal.harness.runner;
 
 import io.ordeal.harness.cluster.ClusterOptions;
 import io.ordeal.harness.cluster.Clusters;
-import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
+import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.store.RunFolder;
-import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.workload.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.Executors;
@@ -159,42 +158,41 @@ public final class RunSeries {
         }
     }
 
+    /** A run that fails to reach a verdict is broken, and the series goes on. */
     private void perform(long number, BooleanSupplier interrupt) throws IOException {
         long began = System.nanoTime();
-        TestPlan given = plans.apply(number);
-        TestPlan plan = given.ranOn(Clusters.image(given, options, _ -> {}));
-        RunFolder folder = RunFolder.create(store, plan, Instant.now());
-        var begun = new EndedRun.Begun(number, plan.seed(), folder.path(), began);
+        var execution = RunExecution.inStore(store, plans.apply(number), options, _ -> {});
+        RunFolder folder = execution.folder();
         boolean reported = false;
         try {
-            var execution = new RunExecution(plan, SupportedFaults.isDrawn(given), options, folder, _ -> {});
-            RunResults run = execution.perform(interrupt, 1);
-            results.addLeftOut(execution.leftOut());
-            if (Clusters.simulatesPrograms(plan)) {
-                results.addLogged(plan.seed(), folder.nodes());
-            }
+            CompletedRun run = execution.perform(interrupt);
+            results.addRemarks(run, execution.leftOut());
             if (run.verdict() != Verdict.INVALID) {
                 execution.files().requireNoFailure();
-                if (interrupt.getAsBoolean() && run.interrupted()) {
+                if (interrupt.getAsBoolean() && run.results().interrupted()) {
                     folder.remove();
                     return;
                 }
             }
             reported = true;
-            Kept kept = ended(begun.ended(run));
+            Kept kept = ended(EndedRun.of(number, run, since(began)));
             execution.store(run, kept);
             if (kept == Kept.COMPRESSED || kept == Kept.ALL) {
                 execution.files().attempt(() -> folder.becomeLatest(store));
             }
             execution.files().requireStored();
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            if (!reported && ended(begun.broken(e)) == Kept.NOTHING) {
+            if (!reported && ended(EndedRun.broken(number, execution, e, since(began))) == Kept.NOTHING) {
                 folder.remove();
             } else {
                 folder.writeFailure(e);
                 folder.becomeLatest(store);
             }
         }
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     /** Reports the run before it is stored, which may fail. */

@@ -1,22 +1,25 @@
 package io.ordeal.harness.runner;
 
 import io.ordeal.harness.cluster.ClusterOptions;
-import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.cluster.OpenCluster;
-import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.RunListener;
-import io.ordeal.harness.runner.RunSeries.Kept;
+import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.workload.Workload;
-import io.ordeal.harness.workload.Workloads;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.histories.op.History;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -44,6 +47,24 @@ public record Runner(Path store, RunListener listener, BooleanSupplier interrupt
         public Verdict verdict() {
             return results.verdict();
         }
+
+        /** Returns the time at which a violation or an interrupt ended the run; otherwise that of its last event. */
+        public Duration end() {
+            return end(results.history());
+        }
+
+        static Duration end(History history) {
+            List<Event> events = history.events();
+            long last = events.isEmpty() ? 0 : events.getLast().time();
+            return Duration.ofNanos(events.stream()
+                    .filter(event -> event instanceof Disturbance phase
+                            && phase.f().equals(TestRun.PHASE)
+                            && Set.<Object>of(TestRun.VIOLATION, TestRun.INTERRUPTED)
+                                    .contains(phase.value()))
+                    .mapToLong(Event::time)
+                    .findFirst()
+                    .orElse(last));
+        }
     }
 
     /**
@@ -56,12 +77,8 @@ public record Runner(Path store, RunListener listener, BooleanSupplier interrupt
      */
     public CompletedRun run(TestPlan plan) throws IOException {
         RunSeries.require(plan);
-        TestPlan performed = plan.ranOn(Clusters.image(plan, listener::onProgress));
-        return run(
-                performed,
-                SupportedFaults.isDrawn(plan),
-                Workloads.of(plan),
-                nodes -> Clusters.open(performed, ClusterOptions.STANDARD, nodes, listener::onProgress));
+        return RunExecution.inStore(store, plan, ClusterOptions.STANDARD, listener)
+                .performAlone(store, interrupt);
     }
 
     /**
@@ -71,21 +88,9 @@ public record Runner(Path store, RunListener listener, BooleanSupplier interrupt
      * @throws InvalidPlanException if the cluster does not support a fault of the plan
      */
     public CompletedRun run(TestPlan plan, Workload workload, Function<Path, OpenCluster> opening) throws IOException {
-        return run(plan.ranOn(""), false, workload, opening);
-    }
-
-    private CompletedRun run(TestPlan plan, boolean drawn, Workload workload, Function<Path, OpenCluster> opening)
-            throws IOException {
-        RunFolder folder = RunFolder.create(store, plan, Instant.now());
-        listener.onStart(plan);
-        var run = new RunExecution(plan, drawn, workload, opening, folder, () -> folder.becomeLatest(store), listener);
-        try {
-            RunResults results = run.perform(interrupt, Runtime.getRuntime().availableProcessors());
-            run.store(results, Kept.ALL);
-            return new CompletedRun(run.plan(), folder, results, run.files().failure());
-        } catch (InvalidPlanException e) {
-            folder.remove();
-            throw e;
-        }
+        TestPlan performed = plan.ranOn("");
+        RunFolder folder = RunFolder.create(store, performed, Instant.now());
+        return new RunExecution(performed, false, () -> workload, opening, folder, listener)
+                .performAlone(store, interrupt);
     }
 }

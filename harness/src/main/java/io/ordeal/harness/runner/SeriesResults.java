@@ -1,8 +1,9 @@
 package io.ordeal.harness.runner;
 
+import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.events.StateCounts;
 import io.ordeal.harness.runner.EndedRun.Outcome;
-import java.nio.file.Path;
+import io.ordeal.harness.runner.Runner.CompletedRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,12 +43,12 @@ public final class SeriesResults {
         }
     }
 
-    synchronized void addLeftOut(List<String> lines) {
-        leftOut.addAll(lines);
-    }
-
-    synchronized void addLogged(long seed, Path nodes) {
-        logged.add(seed, nodes);
+    /** Adds what is known of a run only while it has its files. */
+    synchronized void addRemarks(CompletedRun run, List<String> faultsLeftOut) {
+        leftOut.addAll(faultsLeftOut);
+        if (Clusters.simulatesPrograms(run.plan())) {
+            logged.add(run.plan().seed(), run.folder().nodes());
+        }
     }
 
     /** Returns a line about what simulated programs have printed; none if there were none. */

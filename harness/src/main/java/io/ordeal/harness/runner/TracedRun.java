@@ -4,22 +4,22 @@ import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.run.TestRun;
-import io.ordeal.harness.sim.SimulatedCluster;
 import io.ordeal.harness.sim.SimulatedCluster.Traced;
-import io.ordeal.harness.workload.Workloads;
+import io.ordeal.harness.store.RunFolder;
 import io.ordeal.histories.op.Event;
 import io.ordeal.nemesis.topology.NodeName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A simulated run that tells what one of its nodes does, and leaves no files. */
 public final class TracedRun {
-
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private TracedRun() {}
 
@@ -36,33 +36,31 @@ public final class TracedRun {
         }
         Clusters.require(plan);
         var events = new ArrayList<Event>();
-        if (ProgramRun.isNeededFor(plan)) {
-            List<String> trace = ProgramRun.trace(plan, node, events::add);
-            if (trace.isEmpty()) {
-                throw new InvalidPlanException("there is no node " + node);
+        var told = new AtomicBoolean();
+        var traced = new Traced(node, until, lines.andThen(_ -> told.set(true)));
+        try {
+            var folder = new RunFolder(Files.createTempDirectory("ordeal-trace-"));
+            try {
+                var run = RunExecution.in(folder, plan, Optional.of(traced), events::add);
+                run.record(() -> !events.isEmpty() && events.getLast().time() > until.toNanos());
+                run.files().requireNoFailure();
+                if (!told.get()) {
+                    requireNode(node, folder);
+                }
+            } finally {
+                folder.remove();
             }
-            double end = until.toNanos() / NANOS_PER_SECOND;
-            trace.stream()
-                    .takeWhile(line -> Double.parseDouble(line.strip().split(" ", 2)[0]) <= end)
-                    .forEach(lines);
-            events.removeIf(event -> event.time() > until.toNanos());
-            return events;
-        }
-        var traced = new Traced(node, until, lines);
-        try (var cluster = SimulatedCluster.start(plan.nodes(), plan.seed(), plan.shortcuts(), Optional.of(traced))) {
-            TestRun.perform(
-                    plan,
-                    Workloads.named(plan.workload()),
-                    cluster,
-                    events::add,
-                    () -> RunExecution.earlyEnd(
-                            cluster.findings(), () -> cluster.timeline().nanos() > until.toNanos()));
-            if (!cluster.events().containsKey(node)) {
-                throw new InvalidPlanException("there is no node " + node + " among "
-                        + cluster.events().keySet());
-            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         events.removeIf(event -> event.time() > until.toNanos());
         return events;
+    }
+
+    private static void requireNode(NodeName node, RunFolder run) throws IOException {
+        List<NodeName> nodes = run.nodeNames();
+        if (!nodes.contains(node)) {
+            throw new InvalidPlanException("there is no node " + node + " among " + nodes);
+        }
     }
 }

@@ -3,17 +3,16 @@ package io.ordeal.harness.shrink;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.shrink.Shrinker.Failing;
 import io.ordeal.harness.shrink.Shrinker.Trials;
-import io.ordeal.harness.shrink.TrialLog.Outcome;
 import io.ordeal.harness.verdict.FailureSignature;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs plans on several threads, each only once. Which one counts as the first that fails does not depend on the order in which
@@ -26,7 +25,7 @@ import java.util.stream.IntStream;
 record ParallelTrials(
         TrialLog log,
         Optional<FailureSignature> target,
-        Function<TestPlan, Optional<Outcome>> run,
+        Function<TestPlan, Optional<TrialResult>> run,
         BooleanSupplier over,
         int threads)
         implements Trials {
@@ -35,10 +34,14 @@ record ParallelTrials(
     public Optional<Failing> firstFailing(List<TestPlan> plans) {
         var search = new Search(plans);
         try (var executor = Executors.newFixedThreadPool(threads)) {
-            List<Future<?>> workers = IntStream.range(0, Math.min(threads, plans.size()))
-                    .<Future<?>>mapToObj(_ -> executor.submit(search))
-                    .toList();
-            workers.forEach(ParallelTrials::await);
+            CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(search, executor))
+                            .limit(Math.min(threads, plans.size()))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure
+                    ? failure
+                    : new IllegalStateException("a trial failed", e.getCause());
         }
         return search.found();
     }
@@ -59,7 +62,7 @@ record ParallelTrials(
         public void run() {
             for (OptionalInt number = next(); number.isPresent() && !over.getAsBoolean(); number = next()) {
                 TestPlan plan = plans.get(number.getAsInt());
-                Optional<Outcome> outcome = run.apply(plan);
+                Optional<TrialResult> outcome = run.apply(plan);
                 outcome.ifPresent(ended -> log.add(plan, ended));
                 if (outcome.isPresent()) {
                     ended(number.getAsInt(), outcome.get());
@@ -71,7 +74,7 @@ record ParallelTrials(
         private synchronized OptionalInt next() {
             while (next < first) {
                 int number = next++;
-                Optional<Outcome> known = log.find(plans.get(number));
+                Optional<TrialResult> known = log.find(plans.get(number));
                 if (known.isEmpty()) {
                     return OptionalInt.of(number);
                 }
@@ -80,7 +83,7 @@ record ParallelTrials(
             return OptionalInt.empty();
         }
 
-        private synchronized void ended(int number, Outcome outcome) {
+        private synchronized void ended(int number, TrialResult outcome) {
             if (number < first && outcome.failed(target)) {
                 first = number;
             }
@@ -94,17 +97,5 @@ record ParallelTrials(
     private Optional<Failing> failing(TestPlan plan) {
         return log.find(plan)
                 .flatMap(outcome -> outcome.failure().map(failure -> new Failing(plan, failure, outcome.end())));
-    }
-
-    private static void await(Future<?> worker) {
-        try {
-            worker.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure
-                    ? failure
-                    : new IllegalStateException("a trial failed", e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -4,9 +4,9 @@ import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.runner.TrialRun;
+import io.ordeal.harness.runner.RunExecution;
+import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.shrink.Shrinker.Failing;
-import io.ordeal.harness.shrink.TrialLog.Outcome;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.FailureSignature;
 import io.ordeal.harness.verdict.RunAnalysis;
@@ -14,7 +14,6 @@ import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.WhiteBoxFindings;
 import io.ordeal.harness.workload.Workloads;
 import io.ordeal.histories.check.Limits;
-import io.ordeal.histories.op.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +40,7 @@ public final class RunShrinker {
     private final Listener listener;
     private final BooleanSupplier over;
     private final AtomicLong numbers = new AtomicLong();
-    private Optional<RunResults> kept = Optional.empty();
+    private Optional<CompletedRun> kept = Optional.empty();
 
     /** Follows a search. Is called from several threads. */
     public interface Listener {
@@ -62,11 +61,11 @@ public final class RunShrinker {
     /**
      * The smallest failing run.
      *
-     * @param results empty if the run is one of an earlier search in containers
+     * @param run empty if the run is one of an earlier search in containers
      * @param trials number of runs, including those of earlier searches
      */
     public record Smallest(
-            TestPlan plan, RunFolder folder, FailureSignature failure, Optional<RunResults> results, int trials) {}
+            TestPlan plan, RunFolder folder, FailureSignature failure, Optional<CompletedRun> run, int trials) {}
 
     /**
      * @param folder for the smallest run; an earlier search that has used it goes on
@@ -91,18 +90,18 @@ public final class RunShrinker {
         return outcome(run, plan).failure();
     }
 
-    private static Outcome outcome(RunFolder run, TestPlan plan) throws IOException {
+    private static TrialResult outcome(RunFolder run, TestPlan plan) throws IOException {
         if (!Files.isRegularFile(run.history())) {
-            return new Outcome(Optional.empty(), Duration.ZERO);
+            return TrialResult.NONE;
         }
-        History history = run.readHistory();
+
         RunResults results = RunAnalysis.analyze(
                 plan,
                 Workloads.of(plan),
-                history,
+                run.readHistory(),
                 new WhiteBoxFindings(run.readBrokenInvariants(), ClusterEvents.NONE),
                 Limits.standard().withThreads(Runtime.getRuntime().availableProcessors()));
-        return new Outcome(FailureSignature.of(results.findings()), TrialRun.end(history));
+        return TrialResult.of(new CompletedRun(plan, run, results, Optional.empty()));
     }
 
     /**
@@ -111,13 +110,13 @@ public final class RunShrinker {
      * @param original the run, or a file with its plan; without a history, any failure counts
      */
     public Optional<Smallest> shrink(RunFolder original, TestPlan plan) throws IOException {
-        Outcome known = outcome(original, plan);
+        TrialResult known = outcome(original, plan);
         listener.onStart(known.failure());
         if (known.failure().isEmpty() && plan.cluster() == ClusterKind.DOCKER && Files.exists(original.history())) {
             return Optional.empty();
         }
         Files.createDirectories(folder.path());
-        remove(new RunFolder(folder.path().resolve(TRIALS)));
+        RunFolder.remove(folder.path().resolve(TRIALS));
         try (var log = TrialLog.open(folder.path().resolve(LOG))) {
             if (plan.cluster() == ClusterKind.SIM) {
                 TestPlan simulated = plan.ranOn("");
@@ -140,9 +139,9 @@ public final class RunShrinker {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
-            remove(new RunFolder(folder.path().resolve(TRIALS)));
+            RunFolder.remove(folder.path().resolve(TRIALS));
             if (!Files.exists(folder.plan())) {
-                remove(folder);
+                folder.remove();
             }
         }
     }
@@ -172,11 +171,12 @@ public final class RunShrinker {
                 .shrink(failing.get())
                 .plan();
         if (plan.cluster() == ClusterKind.SIM) {
-            TrialRun last = TrialRun.perform(smallest, scratch(), () -> false);
-            if (!FailureSignature.of(last.results().findings()).equals(Optional.of(failure))) {
+            var last = RunExecution.in(scratch(), smallest);
+            CompletedRun run = last.perform(() -> false);
+            if (!TrialResult.of(run).failed(Optional.of(failure))) {
                 return Optional.empty();
             }
-            keep(last);
+            kept = Optional.of(last.keep(run, folder));
         }
         return Optional.of(new Smallest(smallest, folder, failure, kept, log.size()));
     }
@@ -186,18 +186,19 @@ public final class RunShrinker {
         return new ParallelTrials(log, target, plan -> run(plan, target, log), over, threads);
     }
 
-    private Optional<Outcome> run(TestPlan plan, Optional<FailureSignature> target, TrialLog log) {
+    private Optional<TrialResult> run(TestPlan plan, Optional<FailureSignature> target, TrialLog log) {
         RunFolder own = scratch();
         try {
-            TrialRun trial = TrialRun.perform(plan, own, over);
-            if (trial.results().interrupted() && over.getAsBoolean()) {
+            var trial = RunExecution.in(own, plan);
+            CompletedRun run = trial.perform(over);
+            if (run.results().interrupted() && over.getAsBoolean()) {
                 return Optional.empty();
             }
-            var outcome = new Outcome(FailureSignature.of(trial.results().findings()), trial.end());
+            var outcome = TrialResult.of(run);
             listener.onTrial(log.size() + 1);
             // Containers may not fail again, so the run that has failed is kept.
             if (plan.cluster() == ClusterKind.DOCKER && outcome.failed(target)) {
-                keep(trial);
+                kept = Optional.of(trial.keep(run, folder));
             }
             return Optional.of(outcome);
         } catch (IOException e) {
@@ -207,16 +208,10 @@ public final class RunShrinker {
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             listener.onBroken(plan, e);
             // The next run in containers may do better.
-            return Optional.of(new Outcome(Optional.empty(), Duration.ZERO))
-                    .filter(_ -> plan.cluster() == ClusterKind.SIM);
+            return Optional.of(TrialResult.NONE).filter(_ -> plan.cluster() == ClusterKind.SIM);
         } finally {
             remove(own);
         }
-    }
-
-    private void keep(TrialRun trial) throws IOException {
-        trial.keep(folder);
-        kept = Optional.of(trial.results());
     }
 
     private RunFolder scratch() {
@@ -225,9 +220,7 @@ public final class RunShrinker {
 
     private static void remove(RunFolder folder) {
         try {
-            if (Files.exists(folder.path())) {
-                folder.remove();
-            }
+            folder.remove();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,5 @@
 package io.ordeal.harness.shrink;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.plan.PlanJson;
@@ -29,22 +28,8 @@ final class TrialLog implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+    private final Map<String, TrialResult> outcomes = new ConcurrentHashMap<>();
     private final BufferedWriter file;
-
-    /**
-     * How a run ended.
-     *
-     * @param failure empty unless it was invalid
-     * @param end time of the violation
-     */
-    record Outcome(Optional<FailureSignature> failure, Duration end) {
-
-        /** Returns whether the run failed in this way; any failure counts if it is empty. */
-        boolean failed(Optional<FailureSignature> way) {
-            return failure.isPresent() && (way.isEmpty() || way.equals(failure));
-        }
-    }
 
     private TrialLog(BufferedWriter file) {
         this.file = file;
@@ -60,7 +45,7 @@ final class TrialLog implements AutoCloseable {
             JsonNode trial = JSON.readTree(line);
             log.outcomes.put(
                     trial.path("plan").asText(),
-                    new Outcome(
+                    new TrialResult(
                             Optional.ofNullable(trial.path("failure").textValue())
                                     .map(FailureSignature::new),
                             Duration.ofNanos(trial.path("nanos").asLong())));
@@ -73,20 +58,18 @@ final class TrialLog implements AutoCloseable {
         return outcomes.size();
     }
 
-    Optional<Outcome> find(TestPlan plan) {
+    Optional<TrialResult> find(TestPlan plan) {
         return Optional.ofNullable(outcomes.get(digest(plan)));
     }
 
-    void add(TestPlan plan, Outcome outcome) {
+    void add(TestPlan plan, TrialResult outcome) {
         String digest = digest(plan);
         outcomes.put(digest, outcome);
         var line = JSON.createObjectNode().put("plan", digest);
         outcome.failure().ifPresent(failure -> line.put("failure", failure.text()));
         line.put("nanos", outcome.end().toNanos());
         try {
-            write(JSON.writeValueAsString(line));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write as JSON: " + line, e);
+            write(line.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

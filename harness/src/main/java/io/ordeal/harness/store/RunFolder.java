@@ -14,6 +14,7 @@ import io.ordeal.histories.format.HistoryWriter;
 import io.ordeal.histories.format.Truncation;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
+import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -150,6 +151,18 @@ public record RunFolder(Path path) {
         return copy;
     }
 
+    /** Moves the files to another folder, where they replace those of the same names. */
+    public void moveInto(RunFolder target) throws IOException {
+        Files.createDirectories(target.path());
+        try (Stream<Path> files = Files.list(path)) {
+            for (Path file : files.toList()) {
+                Path replaced = target.path().resolve(file.getFileName());
+                remove(replaced);
+                Files.move(file, replaced);
+            }
+        }
+    }
+
     /** Returns the command that runs the plan again, to be pasted into a shell. */
     public String replayCommand() {
         return ShellCommand.ordeal("replay", argument());
@@ -237,6 +250,14 @@ public record RunFolder(Path path) {
     /** A folder for the files of each node. */
     public Path nodes() {
         return path.resolve("nodes");
+    }
+
+    /** Returns the nodes that have left files. */
+    public List<NodeName> nodeNames() throws IOException {
+        return folders(nodes()).stream()
+                .map(node -> new NodeName(String.valueOf(node.getFileName())))
+                .sorted()
+                .toList();
     }
 
     /** Writes the plan, and its schedule as text. */
@@ -363,8 +384,11 @@ public record RunFolder(Path path) {
         remove(nodes());
     }
 
-    /** Deletes any folder and its contents. */
+    /** Deletes any folder and its contents, if it exists. */
     public static void remove(Path folder) throws IOException {
+        if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.shrink.Shrinker.Failing;
-import io.ordeal.harness.shrink.TrialLog.Outcome;
 import io.ordeal.harness.verdict.FailureSignature;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,10 +32,10 @@ class ParallelTrialsTest {
     private final Queue<TestPlan> tried = new ConcurrentLinkedQueue<>();
 
     /** Fails with at least eight keys; with fewer than three nodes in another way. */
-    private Optional<Outcome> run(TestPlan plan) {
+    private Optional<TrialResult> run(TestPlan plan) {
         tried.add(plan);
         var failure = new FailureSignature(plan.nodes() < 3 ? "other" : "stale read");
-        return Optional.of(new Outcome(Optional.of(failure).filter(_ -> plan.keys() >= 8), END));
+        return Optional.of(new TrialResult(Optional.of(failure).filter(_ -> plan.keys() >= 8), END));
     }
 
     private Path log() {

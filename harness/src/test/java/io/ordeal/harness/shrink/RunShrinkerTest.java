@@ -88,6 +88,9 @@ class RunShrinkerTest {
                 .isDirectoryContaining("glob:**/{report.html,minimal.jsonl,results.json,nodes,schedule.txt}");
 
         assertThat(smallest.folder().path()).isDirectoryNotContaining("glob:**/trials");
+        assertThat(smallest.folder().path().resolve("report.html"))
+                .content()
+                .contains("shrink " + smallest.folder().path() + " ");
         assertThat(smallest.folder().nodes()).isDirectoryNotContaining("glob:**/n9");
 
         CompletedRun again = new Runner(store).run(smallest.folder().readPlan());

@@ -3,7 +3,7 @@ package io.ordeal.lab.bench;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.runner.TrialRun;
+import io.ordeal.harness.runner.RunExecution;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.workload.Workloads;
 import java.io.IOException;
@@ -130,7 +130,7 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
     private static Duration perform(TestPlan plan, Path folder, CRC32 checksum) throws IOException {
         var files = new RunFolder(folder.resolve("run"));
         try {
-            Duration end = TrialRun.perform(plan, files, () -> false).end();
+            Duration end = RunExecution.in(files, plan).perform(() -> false).end();
             checksum.update(Files.readAllBytes(files.history()));
             return end;
         } finally {

@@ -3,7 +3,7 @@ package io.ordeal.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.runner.TrialRun;
+import io.ordeal.harness.runner.RunExecution;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.lab.bench.SimulationBench.Result;
@@ -38,8 +38,8 @@ class SimulationBenchTest {
     void wholeServerServesEveryWorkload(@TempDir Path folder) throws IOException {
         TestPlan plan = new Row("all", "partition,kill", true)
                 .plan(1).toBuilder().nodes(3).build();
-        assertThat(TrialRun.perform(plan, new RunFolder(folder), () -> false)
-                        .results()
+        assertThat(RunExecution.in(new RunFolder(folder), plan)
+                        .perform(() -> false)
                         .verdict())
                 .isEqualTo(Verdict.VALID);
     }

@@ -138,6 +138,9 @@ class LauncherTest {
         Files.delete(folder.resolve("checkout/harness/src/main/java/One.java"));
         ordeal("checkout", Map.of());
         assertThat(builds()).isEqualTo(3);
+        file("checkout/harness/src/main/released/Old.java", "class Old {}");
+        ordeal("checkout", Map.of());
+        assertThat(builds()).isEqualTo(4);
     }
 
     @Test

@@ -181,9 +181,7 @@ final class LocalCluster implements AutoCloseable {
     private synchronized void end() {
         ended = true;
         nodes.forEach(LocalNode::kill);
-        if (!Files.exists(folder)) {
-            return;
-        }
+
         try {
             RunFolder.remove(folder);
         } catch (IOException e) {

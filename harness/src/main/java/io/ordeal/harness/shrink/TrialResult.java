@@ -1,0 +1,27 @@
+package io.ordeal.harness.shrink;
+
+import io.ordeal.harness.runner.Runner.CompletedRun;
+import io.ordeal.harness.verdict.FailureSignature;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a search remembers of a run.
+ *
+ * @param failure empty unless it was invalid
+ * @param end time of the violation
+ */
+record TrialResult(Optional<FailureSignature> failure, Duration end) {
+
+    /** Of a run that has left no history. */
+    static final TrialResult NONE = new TrialResult(Optional.empty(), Duration.ZERO);
+
+    static TrialResult of(CompletedRun run) {
+        return new TrialResult(FailureSignature.of(run.results().findings()), run.end());
+    }
+
+    /** Returns whether the run failed in this way; any failure counts if it is empty. */
+    boolean failed(Optional<FailureSignature> way) {
+        return failure.isPresent() && (way.isEmpty() || way.equals(failure));
+    }
+}
