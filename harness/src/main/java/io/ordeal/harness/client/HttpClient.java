@@ -1,5 +1,7 @@
 package io.ordeal.harness.client;
 
+import io.ordeal.harness.client.Client.End;
+import io.ordeal.harness.client.Client.State;
 import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.histories.op.Responder;
@@ -26,6 +28,8 @@ public final class HttpClient implements Client {
     private static final int BEGINNING = 300;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern SPACE = Pattern.compile("\\s+");
+    private static final int EXCERPT = 200;
 
     private final NodeName node;
     private final Wire wire;
@@ -42,6 +46,13 @@ public final class HttpClient implements Client {
     /** Returns the clients of a cluster. */
     public static ClientFactory of(HttpCluster cluster, HttpCalls calls) {
         return node -> new HttpClient(node, cluster.connect(node), calls);
+    }
+
+    /** Returns status and body of an answer in one line, shortened, as the error of an operation has them. */
+    public static String excerpt(Reply.Answered answer) {
+        String line = SPACE.matcher(answer.body().strip()).replaceAll(" ");
+        return ("HTTP " + answer.status() + " " + (line.length() > EXCERPT ? line.substring(0, EXCERPT) + "…" : line))
+                .strip();
     }
 
     @Override

@@ -31,15 +31,14 @@ public record Any(List<Part> parts) implements Generator {
     /** @param busy threads with a pending operation of this generator */
     public record Part(Generator generator, ThreadSet busy) {
 
-        private Part begun(Generator rest, int thread) {
-            return new Part(rest, busy.with(thread));
+        @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
+        private Part with(Generator rest, ThreadSet threads) {
+            return rest == generator && threads == busy ? this : new Part(rest, threads);
         }
 
-        @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
         private Part updated(Context context, Event event) {
             ThreadSet after = event instanceof Completion ended ? busy.without(context.thread(ended.process())) : busy;
-            Generator updated = generator.update(context.beside(after), event);
-            return updated == generator && after == busy ? this : new Part(updated, after);
+            return with(generator.update(context.beside(after), event), after);
         }
     }
 
@@ -68,10 +67,8 @@ public record Any(List<Part> parts) implements Generator {
             }
         }
         if (soonest != null) {
-            after.set(
-                    chosen,
-                    parts.get(chosen)
-                            .begun(soonest.rest(), context.thread(soonest.op().process())));
+            int thread = context.thread(soonest.op().process());
+            after.set(chosen, new Part(soonest.rest(), parts.get(chosen).busy().with(thread)));
         }
         after.removeIf(ENDED::equals);
         return soonest != null
@@ -106,24 +103,17 @@ public record Any(List<Part> parts) implements Generator {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
     public Generator update(Context context, Event event) {
-        List<Part> updated = parts;
-        for (int index = 0; index < parts.size(); index++) {
-            updated = Parts.with(updated, index, parts.get(index).updated(context, event));
-        }
-        return updated == parts ? this : new Any(updated);
+        return with(Parts.each(parts, part -> part.updated(context, event)));
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
     public Generator after(Event event) {
-        List<Part> updated = parts;
-        for (int index = 0; index < parts.size(); index++) {
-            Part part = parts.get(index);
-            Generator informed = part.generator().after(event);
-            updated = Parts.with(updated, index, informed == part.generator() ? part : new Part(informed, part.busy()));
-        }
-        return updated == parts ? this : new Any(updated);
+        return with(Parts.each(parts, part -> part.with(part.generator().after(event), part.busy())));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
+    private Any with(List<Part> changed) {
+        return changed == parts ? this : new Any(changed);
     }
 }

@@ -4,7 +4,6 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.SplittableRandom;
-import java.util.function.IntPredicate;
 
 /** What a generator knows when it is asked for an operation. Immutable. */
 public final class Context {
@@ -108,7 +107,7 @@ public final class Context {
 
     /** Restricts this context to one thread. */
     public Context only(int thread) {
-        ThreadSet one = ThreadSet.of(thread);
+        ThreadSet one = ThreadSet.NONE.with(thread);
         return new Context(
                 now,
                 processes,
@@ -116,11 +115,6 @@ public final class Context {
                 free.has(thread) ? one : ThreadSet.NONE,
                 elsewhere.has(thread) ? one : ThreadSet.NONE,
                 seed);
-    }
-
-    /** Restricts this context to some of its threads. */
-    public Context among(IntPredicate which) {
-        return among(among.among(which));
     }
 
     /** Restricts this context to some of its threads. */
@@ -151,5 +145,10 @@ public final class Context {
     /** Whether the generator has a pending operation on one of the threads. */
     public boolean pending() {
         return free.size() + elsewhere.size() < among.size();
+    }
+
+    /** Returns one of the free processes, of which there must be some. */
+    public long anyFree(SplittableRandom random) {
+        return processes[free.get(random.nextInt(free.size()))];
     }
 }

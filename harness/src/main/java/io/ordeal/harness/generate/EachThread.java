@@ -1,64 +1,59 @@
 package io.ordeal.harness.generate;
 
-import io.ordeal.harness.generate.Next.Done;
 import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
- * A copy of a generator for every thread; each gets only the events of its own processes.
+ * A generator for every thread; each gets only the events of its own processes.
  *
+ * @param first returns that of a thread
  * @param copies by thread; empty before the first operation
  */
-public record EachThread(Generator fresh, List<Generator> copies) implements Generator {
+public record EachThread(IntFunction<Generator> first, List<Generator> copies) implements Generator {
 
-    public EachThread {
-        copies = List.copyOf(copies);
+    /** Every thread has a copy of the same one. */
+    public EachThread(Generator fresh) {
+        this(_ -> fresh, List.of());
     }
 
-    public EachThread(Generator fresh) {
-        this(fresh, List.of());
+    public static EachThread of(IntFunction<Generator> first) {
+        return new EachThread(first, List.of());
+    }
+
+    private List<Generator> copies(Context context) {
+        return copies.isEmpty()
+                ? IntStream.range(0, context.threads()).mapToObj(first).toList()
+                : copies;
     }
 
     @Override
     public Next next(Context context) {
+        List<Generator> all = copies(context);
         var random = context.random();
         Emit soonest = null;
         boolean done = true;
         for (int thread : context.among()) {
-            switch (of(thread).next(context.only(thread).seeded(random.nextLong()))) {
-                case Emit emit -> {
-                    done = false;
-                    if (soonest == null || emit.op().time() < soonest.op().time()) {
-                        soonest = emit;
-                    }
-                }
-                case Pending _ -> done = false;
-                case Done _ -> {}
+            Next next = all.get(thread).next(context.only(thread).seeded(random.nextLong()));
+            done &= next instanceof Next.Done;
+            if (next instanceof Emit emit
+                    && (soonest == null || emit.op().time() < soonest.op().time())) {
+                soonest = emit;
             }
             if (soonest != null && soonest.op().time() <= context.now()) {
                 break;
             }
         }
-        return done ? new Done() : soonest == null ? new Pending(this) : begun(context, soonest);
-    }
-
-    private Emit begun(Context context, Emit emit) {
-        return new Emit(emit.op(), with(context, context.thread(emit.op().process()), emit.rest()));
-    }
-
-    private Generator of(int thread) {
-        return copies.isEmpty() ? fresh : copies.get(thread);
-    }
-
-    private EachThread with(Context context, int thread, Generator rest) {
-        List<Generator> all = copies.isEmpty() ? Collections.nCopies(context.threads(), fresh) : copies;
-        return new EachThread(fresh, Parts.with(all, thread, rest));
+        if (soonest == null) {
+            return done ? new Next.Done() : new Next.Pending(new EachThread(first, all));
+        }
+        int thread = context.thread(soonest.op().process());
+        return soonest.wrapped(rest -> new EachThread(first, Parts.with(all, thread, rest)));
     }
 
     @Override
@@ -71,6 +66,7 @@ public record EachThread(Generator fresh, List<Generator> copies) implements Gen
     }
 
     private EachThread updated(Context context, int thread, Event event) {
-        return with(context, thread, of(thread).update(context.only(thread), event));
+        List<Generator> all = copies(context);
+        return new EachThread(first, Parts.with(all, thread, all.get(thread).update(context.only(thread), event)));
     }
 }

@@ -1,8 +1,5 @@
 package io.ordeal.harness.generate;
 
-import io.ordeal.harness.generate.Next.Done;
-import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import java.util.function.Consumer;
 
@@ -15,11 +12,7 @@ public record Following(Consumer<Event> listener, Generator inner) implements Ge
 
     @Override
     public Next next(Context context) {
-        return switch (inner.next(context)) {
-            case Emit(Op op, Generator rest) -> new Emit(op, new Following(listener, rest));
-            case Pending(Generator rest) -> new Pending(new Following(listener, rest));
-            case Done done -> done;
-        };
+        return inner.next(context).wrapped(rest -> new Following(listener, rest));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.ordeal.harness.generate;
 
 import io.ordeal.harness.generate.Next.Done;
 import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 
 /** The first {@code remaining} operations of a generator. */
@@ -10,14 +9,8 @@ public record Limit(int remaining, Generator inner) implements Generator {
 
     @Override
     public Next next(Context context) {
-        if (remaining == 0) {
-            return new Done();
-        }
-        return switch (inner.next(context)) {
-            case Emit(Op op, Generator rest) -> new Emit(op, new Limit(remaining - 1, rest));
-            case Pending(Generator rest) -> new Pending(new Limit(remaining, rest));
-            case Done done -> done;
-        };
+        Next next = remaining == 0 ? new Done() : inner.next(context);
+        return next.wrapped(rest -> new Limit(next instanceof Emit ? remaining - 1 : remaining, rest));
     }
 
     @Override

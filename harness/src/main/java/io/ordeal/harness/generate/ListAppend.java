@@ -8,7 +8,7 @@ import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.TransactionStep;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -20,65 +20,39 @@ import org.jspecify.annotations.Nullable;
  * lists at a time, so that they conflict, and go on with a fresh one where a list has become long. No element is appended to a list twice.
  * After the generator of Elle.
  *
- * <p>What it knows comes from events alone, so that several of the same shape can run side by side, as in {@link Reserve}.
+ * <p>What it knows comes from events alone, so that several can run side by side, as in {@link Reserve}.
  *
+ * @param prefix what the names of lists begin with; a number follows
  * @param current the lists that are in use
  * @param unused the number of the next list
  */
-public record ListAppend(Shape shape, List<Current> current, int unused) implements Generator {
+public record ListAppend(String prefix, List<Current> current, int unused) implements Generator {
 
     /** The {@code f} of the operations. */
     public static final String F = "txn";
 
     private static final String APPEND = "append";
+    private static final String READ = "r";
     private static final int NONE = -1;
+    private static final int MOST_STEPS = 4;
+
+    /** Number of elements after which a fresh list takes the place of another. */
+    private static final int LONG = 32;
+
+    /** The same for two lists of three, since stores have had bugs that show only while a list is new. */
+    private static final int SHORT = 4;
 
     public ListAppend {
         current = List.copyOf(current);
     }
 
-    public ListAppend(Shape shape) {
+    public ListAppend(String prefix, int lists) {
         this(
-                shape,
-                IntStream.range(0, shape.lists())
+                prefix,
+                IntStream.range(0, lists)
                         .mapToObj(number -> new Current(number, 1, 0))
                         .toList(),
-                shape.lists());
-    }
-
-    /**
-     * What transactions look like.
-     *
-     * @param prefix what the names of lists begin with; a number follows
-     * @param lists number of lists in use at the same time
-     * @param steps most steps of a transaction
-     * @param length number of elements after which a fresh list takes the place of another; most are shorter than that
-     * @param appends whether some steps append; if not, all read
-     * @param single whether all steps of a transaction are on the same list
-     */
-    public record Shape(String prefix, int lists, int steps, int length, boolean appends, boolean single) {
-
-        /** Stores have had bugs that show only while a list is new. */
-        private static final int SHORT = 4;
-
-        private int length(int place) {
-            return place % 3 == 0 ? length : Math.min(length, SHORT);
-        }
-
-        /** Up to four steps on any of some lists. */
-        public static Shape of(String prefix, int lists) {
-            return new Shape(prefix, lists, 4, 32, true, false);
-        }
-
-        /** Transactions that only read. */
-        public Shape reading() {
-            return new Shape(prefix, lists, steps, length, false, single);
-        }
-
-        /** Transactions on one list each. */
-        public Shape onOneList() {
-            return new Shape(prefix, lists, steps, length, appends, true);
-        }
+                lists);
     }
 
     /**
@@ -91,7 +65,7 @@ public record ListAppend(Shape shape, List<Current> current, int unused) impleme
 
     /** Returns a step that reads a list. */
     public static List<@Nullable Object> read(String key) {
-        return Collections.unmodifiableList(Arrays.<@Nullable Object>asList("r", key, null));
+        return Arrays.asList(READ, key, null);
     }
 
     /** Returns a step that appends an element to a list. */
@@ -99,20 +73,44 @@ public record ListAppend(Shape shape, List<Current> current, int unused) impleme
         return List.of(APPEND, key, element);
     }
 
+    /** Returns whether a step reads. */
+    public static boolean isRead(TransactionStep step) {
+        return READ.equals(step.f());
+    }
+
+    /** Returns whether all steps of a transaction read. */
+    public static boolean onlyReads(Op transaction) {
+        return TransactionStep.allOf(transaction.value()).stream().allMatch(ListAppend::isRead);
+    }
+
+    /**
+     * Returns the value with which a transaction completes: its steps, each read with what it has found.
+     *
+     * @param found by the reads, in their order
+     */
+    public static List<List<@Nullable Object>> completed(Op transaction, List<?> found) {
+        Iterator<?> lists = found.iterator();
+        return TransactionStep.allOf(transaction.value()).stream()
+                .map(step -> Arrays.<@Nullable Object>asList(
+                        step.f(), step.key(), isRead(step) ? lists.next() : step.value()))
+                .toList();
+    }
+
     @Override
     public Next next(Context context) {
         var random = context.random();
-        return Repeat.onFreeProcess(context, random.nextInt(), F, steps(random), this);
+        int draw = random.nextInt();
+        return new Repeat(F, steps(random)).onFreeProcess(context, draw, this);
     }
 
     /** Appends are in the order of the lists, or stores with locks would spend their time in deadlocks. */
     private List<List<@Nullable Object>> steps(SplittableRandom random) {
-        int one = random.nextInt(current.size());
+        int _ = random.nextInt(current.size()); // Seeds give the transactions that they gave in earlier versions.
         var appended = new PriorityQueue<Integer>();
-        int[] read = new int[1 + random.nextInt(shape.steps())];
+        int[] read = new int[1 + random.nextInt(MOST_STEPS)];
         for (int i = 0; i < read.length; i++) {
-            read[i] = shape.single() ? one : random.nextInt(current.size());
-            if (shape.appends() && random.nextBoolean()) {
+            read[i] = random.nextInt(current.size());
+            if (random.nextBoolean()) {
                 appended.add(read[i]);
                 read[i] = NONE;
             }
@@ -136,7 +134,7 @@ public record ListAppend(Shape shape, List<Current> current, int unused) impleme
     }
 
     private String key(int list) {
-        return shape.prefix() + current.get(list).number();
+        return prefix + current.get(list).number();
     }
 
     /** A list becomes long only by transactions that may have taken place, so that an outage does not replace it. */
@@ -151,7 +149,7 @@ public record ListAppend(Shape shape, List<Current> current, int unused) impleme
 
     private ListAppend invoked(Event event) {
         return new ListAppend(
-                shape,
+                prefix,
                 current.stream()
                         .map(list -> new Current(
                                 list.number(),
@@ -169,16 +167,16 @@ public record ListAppend(Shape shape, List<Current> current, int unused) impleme
         for (Current list : current) {
             int length = list.length() + appended(event, list).size();
             lists.add(
-                    length < shape.length(lists.size())
+                    length < (lists.size() % 3 == 0 ? LONG : SHORT)
                             ? new Current(list.number(), list.next(), length)
                             : new Current(fresh++, 1, 0));
         }
-        return new ListAppend(shape, lists, fresh);
+        return new ListAppend(prefix, lists, fresh);
     }
 
     /** Returns the elements that a transaction appends to a list. */
     private List<Long> appended(Event event, Current list) {
-        String key = shape.prefix() + list.number();
+        String key = prefix + list.number();
         var elements = new ArrayList<Long>();
         for (TransactionStep step : TransactionStep.allOf(event.value())) {
             if (APPEND.equals(step.f()) && key.equals(step.key()) && step.value() instanceof Long element) {

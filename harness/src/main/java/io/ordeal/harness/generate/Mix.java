@@ -1,8 +1,6 @@
 package io.ordeal.harness.generate;
 
 import io.ordeal.harness.generate.Next.Done;
-import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,19 +18,15 @@ public record Mix(List<Generator> parts, List<Integer> weights) implements Gener
     public Mix {
         parts = List.copyOf(parts);
         weights = List.copyOf(weights);
-        if (parts.size() != weights.size() || !arePositive(weights)) {
+        if (parts.size() != weights.size() || (!weights.isEmpty() && Collections.min(weights) < 1)) {
             throw new IllegalArgumentException(
                     "%s generators need as many positive weights, not %s".formatted(parts.size(), weights));
         }
     }
 
-    private static boolean arePositive(List<Integer> weights) {
-        for (int weight : weights) {
-            if (weight < 1) {
-                return false;
-            }
-        }
-        return true;
+    /** Mixes two generators, each as often as the number before it says. */
+    public static Mix of(int weight, Generator one, int otherWeight, Generator other) {
+        return new Mix(List.of(one, other), List.of(weight, otherWeight));
     }
 
     /** Mixes generators evenly; one that is listed twice is twice as frequent. */
@@ -48,11 +42,10 @@ public record Mix(List<Generator> parts, List<Integer> weights) implements Gener
         var random = context.random();
         int drawn = draw(random);
         Context fresh = context.seeded(random.nextLong());
-        return switch (parts.get(drawn).next(fresh)) {
-            case Emit(Op op, Generator rest) -> new Emit(op, with(Parts.with(parts, drawn, rest)));
-            case Pending(Generator rest) -> new Pending(with(Parts.with(parts, drawn, rest)));
-            case Done _ -> without(drawn).next(fresh);
-        };
+        Next next = parts.get(drawn).next(fresh);
+        return next instanceof Done
+                ? without(drawn).next(fresh)
+                : next.wrapped(rest -> with(Parts.with(parts, drawn, rest)));
     }
 
     private int draw(SplittableRandom random) {
@@ -83,6 +76,6 @@ public record Mix(List<Generator> parts, List<Integer> weights) implements Gener
 
     @Override
     public Generator update(Context context, Event event) {
-        return with(Parts.updated(parts, context, event));
+        return with(Parts.each(parts, part -> part.update(context, event)));
     }
 }

@@ -1,5 +1,7 @@
 package io.ordeal.harness.generate;
 
+import java.util.function.UnaryOperator;
+
 /** The answer of a generator. */
 public sealed interface Next {
 
@@ -11,4 +13,13 @@ public sealed interface Next {
 
     /** No more operations. */
     record Done() implements Next {}
+
+    /** Returns the same answer of a generator that wraps the one that has given it. */
+    default Next wrapped(UnaryOperator<Generator> wrap) {
+        return switch (this) {
+            case Emit(Op op, Generator rest) -> new Emit(op, wrap.apply(rest));
+            case Pending(Generator rest) -> new Pending(wrap.apply(rest));
+            case Done done -> done;
+        };
+    }
 }

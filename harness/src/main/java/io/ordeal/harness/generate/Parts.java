@@ -1,7 +1,8 @@
 package io.ordeal.harness.generate;
 
-import io.ordeal.histories.op.Event;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Immutable lists in the state of generators, of which single elements are replaced. */
 public final class Parts {
@@ -19,12 +20,19 @@ public final class Parts {
         return (List<T>) List.of(changed);
     }
 
-    /** Returns the list after an event that all parts get. */
-    static List<Generator> updated(List<Generator> parts, Context context, Event event) {
-        List<Generator> updated = parts;
+    /** Returns the list with all elements replaced; the same list if none has changed. */
+    static <T> List<T> each(List<T> parts, UnaryOperator<T> change) {
+        List<T> changed = parts;
         for (int index = 0; index < parts.size(); index++) {
-            updated = with(updated, index, parts.get(index).update(context, event));
+            changed = with(changed, index, change.apply(parts.get(index)));
         }
-        return updated;
+        return changed;
+    }
+
+    /** Returns the list with an element more at its end, after at most {@code kept} of the last ones. */
+    public static <T> List<T> latest(List<T> parts, int kept, T last) {
+        var latest = new ArrayList<>(parts.subList(Math.max(0, parts.size() - kept), parts.size()));
+        latest.add(last);
+        return List.copyOf(latest);
     }
 }

@@ -1,7 +1,6 @@
 package io.ordeal.harness.generate;
 
 import io.ordeal.harness.generate.Next.Done;
-import io.ordeal.harness.generate.Next.Emit;
 import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import java.util.List;
@@ -22,35 +21,27 @@ public record Phases(List<Generator> phases) implements Generator {
         if (phases.isEmpty()) {
             return new Done();
         }
-        return switch (phases.getFirst().next(context)) {
-            case Emit(Op op, Generator rest) -> new Emit(op, with(rest));
-            case Pending(Generator rest) -> new Pending(with(rest));
-            case Done _ -> context.pending() ? new Pending(this) : following().next(context);
-        };
+        Next next = phases.getFirst().next(context);
+        if (!(next instanceof Done)) {
+            return next.wrapped(rest -> with(Parts.with(phases, 0, rest)));
+        }
+        return context.pending() ? new Pending(this) : new Phases(phases.subList(1, phases.size())).next(context);
     }
 
     @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
-    private Phases with(Generator first) {
-        List<Generator> changed = Parts.with(phases, 0, first);
+    private Phases with(List<Generator> changed) {
         return changed == phases ? this : new Phases(changed);
-    }
-
-    private Phases following() {
-        return new Phases(phases.subList(1, phases.size()));
     }
 
     @Override
     public Generator update(Context context, Event event) {
-        return phases.isEmpty() ? this : with(phases.getFirst().update(context, event));
+        return phases.isEmpty()
+                ? this
+                : with(Parts.with(phases, 0, phases.getFirst().update(context, event)));
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
     public Generator after(Event event) {
-        List<Generator> informed = phases;
-        for (int index = 0; index < phases.size(); index++) {
-            informed = Parts.with(informed, index, phases.get(index).after(event));
-        }
-        return informed == phases ? this : new Phases(informed);
+        return with(Parts.each(phases, phase -> phase.after(event)));
     }
 }

@@ -7,15 +7,15 @@ public record Repeat(String f, @Nullable Object value) implements Generator {
 
     @Override
     public Next next(Context context) {
-        return onFreeProcess(context, context.random().nextInt(), f, value, this);
+        return onFreeProcess(context, context.random().nextInt(), this);
     }
 
     /**
-     * Returns an operation of a free process, due now; pending if there is none.
+     * Returns this operation of a free process, due now; pending if there is none.
      *
      * @param draw random number that selects the process
      */
-    public static Next onFreeProcess(Context context, int draw, String f, @Nullable Object value, Generator rest) {
+    public Next onFreeProcess(Context context, int draw, Generator rest) {
         if (context.free().isEmpty()) {
             return new Next.Pending(rest);
         }

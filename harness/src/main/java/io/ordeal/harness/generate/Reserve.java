@@ -2,7 +2,6 @@ package io.ordeal.harness.generate;
 
 import io.ordeal.harness.generate.Next.Done;
 import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 
 /**
@@ -30,23 +29,14 @@ public record Reserve(int share, Generator reserved, Generator others) implement
     }
 
     private Next nextReserved(Context context, ThreadSet own) {
-        return switch (reserved.next(own.isEmpty() ? context : context.among(own))) {
-            case Emit(Op op, Generator rest) -> new Emit(op, with(rest, others));
-            case Pending _ -> new Pending(this);
-            case Done done -> done;
-        };
+        Next next = reserved.next(own.isEmpty() ? context : context.among(own));
+        return next.wrapped(rest -> next instanceof Emit ? with(rest, others) : this);
     }
 
     private Next nextOther(Context context, ThreadSet own) {
         ThreadSet left = context.among().without(own);
-        if (left.isEmpty()) {
-            return new Done();
-        }
-        return switch (others.next(context.among(left))) {
-            case Emit(Op op, Generator rest) -> new Emit(op, with(reserved, rest));
-            case Pending _ -> new Pending(this);
-            case Done done -> done;
-        };
+        Next next = left.isEmpty() ? new Done() : others.next(context.among(left));
+        return next.wrapped(rest -> next instanceof Emit ? with(reserved, rest) : this);
     }
 
     /** The earlier operation; of two that are due at the same time, the preferred one. */

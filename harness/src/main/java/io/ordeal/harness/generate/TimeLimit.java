@@ -2,7 +2,6 @@ package io.ordeal.harness.generate;
 
 import io.ordeal.harness.generate.Next.Done;
 import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -21,15 +20,10 @@ public record TimeLimit(Duration limit, OptionalLong deadline, Generator inner) 
     @Override
     public Next next(Context context) {
         long end = deadline.orElse(context.now() + limit.toNanos());
-        if (context.now() >= end) {
-            return new Done();
-        }
-        return switch (inner.next(context)) {
-            case Emit(Op op, var _) when op.time() >= end -> new Done();
-            case Emit(Op op, Generator rest) -> new Emit(op, new TimeLimit(limit, OptionalLong.of(end), rest));
-            case Pending(Generator rest) -> new Pending(new TimeLimit(limit, OptionalLong.of(end), rest));
-            case Done done -> done;
-        };
+        Next next = context.now() >= end ? new Done() : inner.next(context);
+        return next instanceof Emit(Op op, var _) && op.time() >= end
+                ? new Done()
+                : next.wrapped(rest -> new TimeLimit(limit, OptionalLong.of(end), rest));
     }
 
     @Override

@@ -1,37 +1,39 @@
 package io.ordeal.harness.generate;
 
-import io.ordeal.harness.generate.Next.Done;
-import io.ordeal.harness.generate.Next.Emit;
-import io.ordeal.harness.generate.Next.Pending;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Outcome;
+import java.util.function.Predicate;
 
-/** One operation at a time, until one succeeds. */
-public record UntilOk(boolean succeeded, Generator inner) implements Generator {
+/**
+ * One operation at a time, until some have succeeded.
+ *
+ * @param left how many have to succeed yet
+ * @param isEnough whether no more are needed after this success
+ */
+public record UntilOk(int left, Predicate<Completion> isEnough, Generator inner) implements Generator {
 
+    /** Ends with the first success. */
     public UntilOk(Generator inner) {
-        this(false, inner);
+        this(1, _ -> true, inner);
     }
 
     @Override
     public Next next(Context context) {
-        if (succeeded) {
-            return new Done();
+        if (left == 0) {
+            return new Next.Done();
         }
-        if (context.pending()) {
-            return new Pending(this);
-        }
-        return switch (inner.next(context)) {
-            case Emit(Op op, Generator rest) -> new Emit(op, new UntilOk(rest));
-            case Pending(Generator rest) -> new Pending(new UntilOk(rest));
-            case Done done -> done;
-        };
+        return context.pending()
+                ? new Next.Pending(this)
+                : inner.next(context).wrapped(rest -> new UntilOk(left, isEnough, rest));
     }
 
     @Override
     public Generator update(Context context, Event event) {
-        boolean ok = event instanceof Completion completion && completion.outcome() == Outcome.OK;
-        return new UntilOk(succeeded || ok, inner.update(context, event));
+        int after = left;
+        if (left > 0 && event instanceof Completion end && end.outcome() == Outcome.OK) {
+            after = isEnough.test(end) ? 0 : left - 1;
+        }
+        return new UntilOk(after, isEnough, inner.update(context, event));
     }
 }

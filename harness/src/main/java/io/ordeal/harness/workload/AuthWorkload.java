@@ -2,6 +2,7 @@ package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Chain;
 import io.ordeal.harness.generate.Context;
@@ -10,18 +11,11 @@ import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.Reads;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Completion;
-import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Wire.Call;
-import io.ordeal.nemesis.cluster.Wire.Reply;
-import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
-import io.ordeal.nemesis.cluster.Wire.Reply.Lost;
-import io.ordeal.nemesis.cluster.Wire.Reply.Refused;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuthWorkload extends NamedWorkload {
 
     /** Password of all users, root included. */
-    static final String PASSWORD = MembershipNemesis.ROOT_PASSWORD;
+    private static final String PASSWORD = MembershipNemesis.ROOT_PASSWORD;
 
     private static final String KEY = "auth";
     private static final String GUEST = "guest";
@@ -91,15 +85,13 @@ public final class AuthWorkload extends NamedWorkload {
                     : random.nextInt(CHANGES) == 0
                             ? repeat(random.nextBoolean() ? "grant" : "revoke", user)
                             : repeat("access", random.nextInt(USERS) == 0 ? user : GUEST);
-            return Repeat.onFreeProcess(context, draw, operation.f(), operation.value(), this);
+            return operation.onFreeProcess(context, draw, this);
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            boolean done = event instanceof Completion completion
-                    && completion.f().equals("enable")
-                    && completion.outcome() == Outcome.OK;
-            return new Ops(users, enabled || done);
+        public Generator after(Event event) {
+            return new Ops(
+                    users, enabled || KeyedValue.succeeded(event, "enable").isPresent());
         }
     }
 
@@ -107,95 +99,81 @@ public final class AuthWorkload extends NamedWorkload {
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
             case "enable" ->
-                new Send(
-                        new Call("GET", "/v2/auth/enable", ""),
-                        reply -> reply instanceof Answered(var _, var _, String body) && !body.contains("true")
+                new EtcdCall("GET", "/v2/auth/enable", "")
+                        .then(answer -> answer.status() > 0
+                                        && !answer.body().path("enabled").asBoolean()
                                 ? inOrder(keyed, enabling())
-                                : result(keyed, reply));
+                                : result(keyed, answer));
             case "grant" -> inOrder(keyed, granting(keyed.value()));
             case "revoke" -> inOrder(keyed, List.of(revoking(keyed.value())));
-            case "refused" ->
-                new Send(
-                        access(keyed.value()),
-                        reply -> reply instanceof Answered(int status, var _, var _) && status < 300
-                                ? revokeAgain(keyed, accessed(f, keyed, reply))
-                                : accessed(f, keyed, reply));
-            default -> new Send(access(keyed.value()), reply -> accessed(f, keyed, reply));
+            default -> access(keyed.value()).then(answer -> accessed(f, keyed, answer));
         });
     }
 
-    private static Call put(String path, String json) {
-        return new Call("PUT", "/v2/auth/" + path, json).json().as("root", PASSWORD);
+    private static EtcdCall put(String path, String json) {
+        return new EtcdCall("PUT", "/v2/auth/" + path, json).asRoot();
     }
 
-    private static Call user(@Nullable Object user, String change) {
+    private static EtcdCall user(@Nullable Object user, String change) {
         return put("users/u" + user, "{\"user\":\"u" + user + "\"," + change + "}");
     }
 
-    private static Call revoking(@Nullable Object user) {
+    private static EtcdCall revoking(@Nullable Object user) {
         return user(user, "\"revoke\":[\"" + ROLE + "\"]");
     }
 
-    /** An attempt to grant the role may have taken effect after it was revoked. Then it is revoked again, for the next attempt. */
-    private static Send revokeAgain(KeyedValue keyed, Result allowed) {
-        return new Send(revoking(keyed.value()), _ -> allowed);
-    }
-
-    private static List<Call> enabling() {
+    private static List<EtcdCall> enabling() {
         String all = "\"read\":[\"/*\"],\"write\":[\"/*\"]";
         return List.of(
-                new Call("PUT", "/v2/keys/auth/enabled", "value=1"),
+                EtcdCall.put(KEY + "/enabled", "value=1"),
                 put("users/root", "{\"user\":\"root\",\"password\":\"" + PASSWORD + "\"}"),
                 put("roles/" + ROLE, "{\"role\":\"" + ROLE + "\",\"permissions\":{\"kv\":{" + all + "}}}"),
                 put("enable", ""));
     }
 
     /** Creates the user, unless there is one. */
-    private static List<Call> granting(@Nullable Object user) {
+    private static List<EtcdCall> granting(@Nullable Object user) {
         return List.of(user(user, "\"password\":\"" + PASSWORD + "\""), user(user, "\"grant\":[\"" + ROLE + "\"]"));
     }
 
     /** Sends one call after the other. Status 409 says that there is nothing to change, 404 that there is no such user. */
-    private static Send inOrder(KeyedValue keyed, List<Call> calls) {
-        return new Send(calls.getFirst(), reply -> {
-            boolean done = reply instanceof Answered(int status, var _, var _)
-                    && (status < 300 || status == 409 || status == 404);
-            return done && calls.size() > 1
-                    ? inOrder(keyed, calls.subList(1, calls.size()))
-                    : done ? keyed.ok() : result(keyed, reply);
+    private static Send inOrder(KeyedValue keyed, List<EtcdCall> calls) {
+        return calls.getFirst().then(answer -> {
+            if (!answer.isBelow(300) && answer.status() != 409 && answer.status() != 404) {
+                return result(keyed, answer);
+            }
+            return calls.size() > 1 ? inOrder(keyed, calls.subList(1, calls.size())) : keyed.ok();
         });
     }
 
-    private static Result result(KeyedValue keyed, Reply reply) {
-        return switch (reply) {
-            case Answered(int status, var _, var _) when status < 300 -> keyed.ok();
-            case Answered(int status, var _, var _) when status < 500 -> keyed.fail("" + reply);
-            case Refused _ -> keyed.fail("" + reply);
-            case Answered _, Lost _ -> keyed.info("" + reply);
-        };
+    private static Result result(KeyedValue keyed, EtcdAnswer answer) {
+        return answer.isBelow(300) ? keyed.ok() : answer.failure(keyed.pair(), "" + answer.reply());
     }
 
     /** Some users read, others write or watch. There is a change at index 1 or later, for which a watch need not wait. */
-    private static Call access(@Nullable Object user) {
+    private static EtcdCall access(@Nullable Object user) {
+        EtcdCall read = EtcdCall.get(KEY, Reads.LOCAL);
         if (!(user instanceof Long number)) {
-            return new Call("GET", "/v2/keys/auth", "");
+            return read;
         }
-        Call call = switch (Math.toIntExact(number % 3)) {
-            case 0 -> new Call("GET", "/v2/keys/auth", "");
-            case 1 -> new Call("PUT", "/v2/keys/auth/" + number, "value=1");
-            default -> new Call("GET", "/v2/keys/?wait=true&recursive=true&waitIndex=1", "");
+        EtcdCall access = switch (Math.toIntExact(number % 3)) {
+            case 0 -> read;
+            case 1 -> EtcdCall.put(KEY + "/" + number, "value=1");
+            default -> EtcdCall.get("", Reads.LOCAL, "wait=true&recursive=true&waitIndex=1");
         };
-        return call.as("u" + number, PASSWORD);
+        return new EtcdCall(access.call().as("u" + number, PASSWORD));
     }
 
-    private static Result accessed(String f, KeyedValue keyed, Reply reply) {
-        if (!(reply instanceof Answered(int status, var _, var _)) || status >= 500) {
-            return keyed.fail("no answer that tells whether it was allowed: " + reply);
+    private static Step accessed(String f, KeyedValue keyed, EtcdAnswer answer) {
+        if (!answer.isBelow(500)) {
+            return keyed.fail("no answer that tells whether it was allowed: " + answer.reply());
         }
-        boolean allowed = status != 401;
-        boolean expected = f.equals("access") || f.equals(allowed ? "allowed" : "refused");
-        List<@Nullable Object> result =
-                Collections.unmodifiableList(Arrays.<@Nullable Object>asList(keyed.value(), allowed));
-        return expected ? keyed.ok(result) : keyed.fail(allowed ? "allowed" : "refused");
+        boolean allowed = answer.status() != 401;
+        String found = allowed ? "allowed" : "refused";
+        if (f.equals("access") || f.equals(found)) {
+            return keyed.ok(Arrays.asList(keyed.value(), allowed));
+        }
+        // An attempt to grant the role may have taken effect after it was revoked. Then it is revoked again.
+        return answer.isBelow(300) ? revoking(keyed.value()).then(_ -> keyed.fail(found)) : keyed.fail(found);
     }
 }

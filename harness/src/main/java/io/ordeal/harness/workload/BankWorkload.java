@@ -4,14 +4,10 @@ import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
 import io.ordeal.harness.generate.Phases;
-import io.ordeal.harness.generate.Stagger;
-import io.ordeal.harness.generate.UntilOk;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Moves money between accounts and reads all balances at once, for stores with transactions. First, each account is opened with the same amount.
@@ -23,7 +19,6 @@ public final class BankWorkload extends NamedWorkload {
     private static final String KEY = "bank";
     private static final long FIRST_BALANCE = 10;
     private static final int MOST_MONEY = 5;
-    private static final Duration RETRY = Duration.ofMillis(100);
 
     public BankWorkload() {
         super(
@@ -34,18 +29,15 @@ public final class BankWorkload extends NamedWorkload {
                 Checkers.named("bank"));
     }
 
-    private static int accounts(TestPlan plan) {
-        return Math.max(2, plan.keys());
-    }
-
     @Override
     public Generator operations(TestPlan plan) {
+        int accounts = Math.max(2, plan.keys());
         var phases = new ArrayList<Generator>();
-        for (int account = 0; account < accounts(plan); account++) {
-            phases.add(new UntilOk(new Stagger(
-                    RETRY, new KeyedValue(KEY, List.of(name(account), FIRST_BALANCE)).repeat("open"))));
+        for (int account = 0; account < accounts; account++) {
+            phases.add(
+                    RecoveryRequest.untilOk(new KeyedValue(KEY, List.of(name(account), FIRST_BALANCE)).repeat("open")));
         }
-        phases.add(new Mix(List.of(new KeyedValue(KEY, null).repeat("read"), transfers(accounts(plan)))));
+        phases.add(Mix.of(1, new KeyedValue(KEY, null).repeat("read"), 1, transfers(accounts)));
         return new Phases(phases);
     }
 
@@ -56,14 +48,15 @@ public final class BankWorkload extends NamedWorkload {
     /** Every client reads all balances. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(Stream.of(new RecoveryRequest("read", KEY)));
+        return RecoveryRequest.onEveryKey(List.of(KEY), RecoveryRequest.READ);
     }
 
     private static Draw transfers(int accounts) {
-        return Draw.of("transfer", random -> {
+        return random -> {
             int from = random.nextInt(accounts);
             int to = (from + 1 + random.nextInt(accounts - 1)) % accounts;
-            return new KeyedValue(KEY, List.of(name(from), name(to), 1L + random.nextInt(MOST_MONEY))).pair();
-        });
+            return new KeyedValue(KEY, List.of(name(from), name(to), 1L + random.nextInt(MOST_MONEY)))
+                    .repeat("transfer");
+        };
     }
 }

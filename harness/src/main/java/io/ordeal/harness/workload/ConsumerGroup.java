@@ -6,7 +6,6 @@ import io.ordeal.harness.generate.Next;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
-import io.ordeal.histories.op.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,7 +52,7 @@ record ConsumerGroup(
             return new Next.Pending(this);
         }
         var random = context.random();
-        long process = context.free().get(random.nextInt(context.free().size()));
+        long process = context.anyFree(random);
         KeyedValue commit = isLast || random.nextInt(4) > 0 ? uncommitted.get(process) : null;
         var value = commit == null ? new KeyedValue(open.get(random.nextInt(open.size())), null) : commit;
         return value.emit(Math.max(due, context.now()), process, commit == null ? "consume" : "commit", this);
@@ -68,11 +67,9 @@ record ConsumerGroup(
             }
             return new ConsumerGroup(logs, isLast, changed, got, isLast ? context.now() + PAUSE.toNanos() : 0);
         }
-        return event instanceof Completion end
-                        && end.outcome() == Outcome.OK
-                        && end.f().equals("consume")
-                ? consumed(end.process(), KeyedValue.of(end.value()))
-                : this;
+        return KeyedValue.succeeded(event, "consume")
+                .map(entries -> consumed(((Completion) event).process(), entries))
+                .orElse(this);
     }
 
     private ConsumerGroup consumed(long process, KeyedValue entries) {

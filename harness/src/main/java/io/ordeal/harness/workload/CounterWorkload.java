@@ -3,16 +3,16 @@ package io.ordeal.harness.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.StoredValue;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
-import io.ordeal.harness.generate.Reserve;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.Reads;
 import io.ordeal.histories.checker.LinearizabilityChecker;
 import io.ordeal.histories.model.Counter;
 import io.ordeal.histories.model.NilRead;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Adds one to several counters and reads them. Counters with an even number are the value of one key, which an addition replaces
@@ -32,36 +32,34 @@ public final class CounterWorkload extends NamedWorkload {
                 new LinearizabilityChecker<>(new Counter(NilRead.INITIAL)));
     }
 
-    /** Half of the clients only read, so that additions that time out do not keep them from reading at an isolated node. */
     @Override
     public Generator operations(TestPlan plan) {
-        Generator reads = KeyedOps.of("read", keyPrefix(), plan.keys());
-        return new Reserve(
-                50, reads, new Mix(List.of(new KeyedOps("add", keyPrefix(), plan.keys(), 1L, 1), reads, reads)));
+        Generator reads = onAnyKey(plan, "read", null);
+        return halfOnlyReading(reads, Mix.of(1, onAnyKey(plan, "add", 1L), 2, reads));
     }
 
     /** Every client reads every counter, adds to it, and reads it again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(keys(plan).stream()
-                .flatMap(key -> Stream.of(
-                        new RecoveryRequest("read", key),
-                        new RecoveryRequest("add", key, _ -> 1L),
-                        new RecoveryRequest("read", key))));
+        return RecoveryRequest.onEveryKey(
+                keys(plan), RecoveryRequest.READ, RecoveryRequest.of("add", _ -> 1L), RecoveryRequest.READ);
     }
 
     @Override
     public HttpCalls calls(TestPlan plan) {
-        return keyed((f, keyed) -> {
-            if (f.equals("read")) {
-                return new Send(
-                        EtcdKeys.get(keyed.key(), plan.reads()),
-                        reply -> EtcdKeys.read(keyed, reply, CounterWorkload::value, 0L));
-            }
-            return isDirectory(keyed.key())
-                    ? new Send(EtcdKeys.post(keyed.key(), "value=1"), reply -> EtcdKeys.written(keyed, reply))
-                    : ReadModifyWrite.begin(keyed, value -> Optional.of(String.valueOf(number(value.orElse("0")) + 1)));
-        });
+        return keyed((f, keyed) -> f.equals("read")
+                ? EtcdCall.get(keyed.key(), plan.reads()).reading(keyed, CounterWorkload::value, 0L)
+                : add(keyed));
+    }
+
+    private Send add(KeyedValue keyed) {
+        return isDirectory(keyed.key())
+                ? EtcdCall.post(keyed.key(), "value=1").writing(keyed)
+                : EtcdCall.readModifyWrite(
+                        keyed.key(),
+                        Reads.QUORUM,
+                        keyed.pair(),
+                        old -> new EtcdCall.Change(Optional.of("" + (number(old.orElse("0")) + 1)), keyed.pair()));
     }
 
     private static long value(JsonNode node) {
@@ -72,6 +70,6 @@ public final class CounterWorkload extends NamedWorkload {
 
     /** Text that is no number stands for an impossible one, so that the checker reports it. */
     private static long number(String text) {
-        return EtcdKeys.number(text) instanceof Long number ? number : -1;
+        return StoredValue.parse(text) instanceof Long number ? number : -1;
     }
 }

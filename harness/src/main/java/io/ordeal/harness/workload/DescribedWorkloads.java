@@ -33,7 +33,7 @@ public final class DescribedWorkloads {
                         : part)
                 .toList();
         parts.forEach(part -> require(plan, access, part));
-        return parts.size() == 1 ? parts.getFirst() : new MixedWorkload(parts);
+        return MixedWorkload.of(parts);
     }
 
     private static void require(TestPlan plan, StoreAccess access, Workload part) {

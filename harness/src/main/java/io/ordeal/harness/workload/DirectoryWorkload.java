@@ -2,29 +2,21 @@ package io.ordeal.harness.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
-import io.ordeal.harness.client.Result;
-import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
-import io.ordeal.harness.generate.Next;
+import io.ordeal.harness.generate.Parts;
 import io.ordeal.harness.generate.Repeat;
-import io.ordeal.harness.generate.Reserve;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Absent;
 import io.ordeal.histories.checker.LinearizabilityChecker;
 import io.ordeal.histories.model.ClearableSet;
 import io.ordeal.histories.model.NilRead;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
-import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Wire.Reply;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.SplittableRandom;
 
 /**
  * Creates files in several directory trees, lists whole trees, and deletes them. In the history a tree is a set of files: to
@@ -47,23 +39,18 @@ public final class DirectoryWorkload extends NamedWorkload {
                 new LinearizabilityChecker<>(new ClearableSet(NilRead.INITIAL)));
     }
 
-    /** Half of the clients only list, so that changes that time out do not keep them from reading at an isolated node. */
     @Override
     public Generator operations(TestPlan plan) {
         Generator reads = new Ops("read", plan.keys());
-        Generator adds = new Ops("add", plan.keys());
-        return new Reserve(
-                50, reads, new Mix(List.of(adds, adds, adds, adds, new Ops("clear", plan.keys()), reads, reads)));
+        List<Generator> all = List.of(new Ops("add", plan.keys()), new Ops("clear", plan.keys()), reads);
+        return halfOnlyReading(reads, new Mix(all, List.of(4, 1, 2)));
     }
 
     /** Every client lists every tree, creates a file in it, and lists it again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(keys(plan).stream()
-                .flatMap(key -> Stream.of(
-                        new RecoveryRequest("read", key),
-                        new RecoveryRequest("add", key, RecoveryRequest::element),
-                        new RecoveryRequest("read", key))));
+        return RecoveryRequest.onEveryKey(
+                keys(plan), RecoveryRequest.READ, RecoveryRequest.adding("add"), RecoveryRequest.READ);
     }
 
     /**
@@ -73,7 +60,7 @@ public final class DirectoryWorkload extends NamedWorkload {
      *     place: each of them can take effect at any later time, and the checker would have to try too many orders
      * @param next a file that has not been created in any tree
      */
-    private record Ops(String f, List<Integer> unknown, long next) implements Generator {
+    private record Ops(String f, List<Integer> unknown, long next) implements Draw {
 
         private static final int MOST_UNKNOWN = 6;
 
@@ -82,28 +69,20 @@ public final class DirectoryWorkload extends NamedWorkload {
         }
 
         @Override
-        public Next next(Context context) {
-            var random = context.random();
+        public Repeat draw(SplittableRandom random) {
             int tree = random.nextInt(unknown.size());
             int replaced = unknown.get(tree) / MOST_UNKNOWN;
             String key = NAME + "-" + tree + (replaced == 0 ? "" : "-" + replaced);
-            @Nullable Object value = f.equals("add") ? (Object) next : null;
-            return Repeat.onFreeProcess(context, random.nextInt(), f, new KeyedValue(key, value).pair(), this);
+            return new KeyedValue(key, f.equals("add") ? next : null).repeat(f);
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            if (event instanceof Invocation && event.f().equals("add")) {
-                return new Ops(f, unknown, next + 1);
-            }
+        public Generator after(Event event) {
             if (event instanceof Completion completion && completion.outcome() == Outcome.INFO) {
-                var more = new ArrayList<>(unknown);
-                String[] words = KeyedValue.of(event.value()).key().split("-", -1);
-                int tree = Integer.parseInt(words[1]);
-                more.set(tree, more.get(tree) + 1);
-                return new Ops(f, List.copyOf(more), next);
+                int tree = Integer.parseInt(KeyedValue.of(event.value()).key().split("-", -1)[1]);
+                return new Ops(f, Parts.with(unknown, tree, unknown.get(tree) + 1), next);
             }
-            return this;
+            return KeyedValue.invoked(event, "add").isPresent() ? new Ops(f, unknown, next + 1) : this;
         }
     }
 
@@ -111,12 +90,13 @@ public final class DirectoryWorkload extends NamedWorkload {
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
             case "read" ->
-                new Send(
-                        EtcdKeys.list(keyed.key(), "recursive=true", plan.reads()),
-                        reply -> EtcdKeys.read(keyed, reply, DirectoryWorkload::files, List.of()));
-            case "add" ->
-                new Send(EtcdKeys.put(path(keyed), "value=" + keyed.value()), reply -> EtcdKeys.written(keyed, reply));
-            default -> new Send(EtcdKeys.delete(keyed.key(), "recursive=true"), reply -> cleared(keyed, reply));
+                EtcdCall.get(keyed.key(), plan.reads(), "recursive=true")
+                        .reading(keyed, DirectoryWorkload::files, List.of());
+            case "add" -> EtcdCall.put(path(keyed), "value=" + keyed.value()).writing(keyed);
+            // A tree that does not exist is empty, as after a delete.
+            default ->
+                EtcdCall.delete(keyed.key(), "recursive=true")
+                        .then(answer -> answer.isAbsent() ? keyed.ok() : answer.written(keyed, _ -> null));
         });
     }
 
@@ -126,21 +106,7 @@ public final class DirectoryWorkload extends NamedWorkload {
         return keyed.key() + (directory == DIRECTORIES ? "/file-" : "/" + directory + "/") + keyed.value();
     }
 
-    /** A tree that does not exist is empty, as after a delete. */
-    private static Result cleared(KeyedValue keyed, Reply reply) {
-        return EtcdKeys.answer(reply) instanceof Absent ? keyed.ok() : EtcdKeys.written(keyed, reply);
-    }
-
     private static List<Object> files(JsonNode tree) {
-        var files = new ArrayList<>();
-        collect(tree, files);
-        return Collections.unmodifiableList(files);
-    }
-
-    private static void collect(JsonNode node, List<Object> files) {
-        if (node.has("value")) {
-            files.add(EtcdKeys.number(node.path("value").asText()));
-        }
-        node.path("nodes").forEach(child -> collect(child, files));
+        return tree.findParents("value").stream().map(EtcdAnswer::value).toList();
     }
 }

@@ -7,13 +7,11 @@ import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.client.Result;
+import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.TestPlan.Reads;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Rejected;
 import io.ordeal.histories.op.TransactionStep;
-import io.ordeal.nemesis.cluster.Wire.Reply;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 record EtcdTransactions(Reads reads) implements HttpCalls {
 
-    /** @param revision of its last change; 0 if there is no such key */
-    private record Found(String list, long revision) {}
-
     @Override
     public Send begin(Op op) {
         List<String> keys = TransactionStep.allOf(op.value()).stream()
@@ -45,25 +40,14 @@ record EtcdTransactions(Reads reads) implements HttpCalls {
         return EtcdV3Calls.request(
                 "kv/txn",
                 "{\"success\":[%s]}".formatted(ranges),
-                reply -> Result.fail(op.value(), "nothing was written: " + EtcdKeys.answer(reply)),
+                reply -> Result.fail(op.value(), "nothing was written: " + EtcdAnswer.of(reply)),
                 answer -> {
-                    var found = new LinkedHashMap<String, Found>();
-                    for (int i = 0; i < keys.size(); i++) {
-                        JsonNode range = answer.path("responses").path(i).path("response_range");
-                        JsonNode key = range.path("kvs").path(0);
+                    var found = new LinkedHashMap<String, JsonNode>();
+                    for (String key : keys) {
                         found.put(
-                                keys.get(i),
-                                new Found(
-                                        EtcdV3Calls.text(key.path("value")),
-                                        key.path("mod_revision").asLong()));
+                                key, answer.path("responses").path(found.size()).at("/response_range/kvs/0"));
                     }
-                    return write(
-                            op,
-                            found,
-                            execute(
-                                    op.value(),
-                                    key -> Objects.requireNonNull(found.get(key))
-                                            .list()));
+                    return write(op, found);
                 });
     }
 
@@ -76,30 +60,33 @@ record EtcdTransactions(Reads reads) implements HttpCalls {
     record Executed(SortedMap<String, String> written, List<List<@Nullable Object>> completed) {}
 
     /** @param found returns the list that a key has; an empty text if there is none */
-    static Executed execute(@Nullable Object steps, UnaryOperator<String> found) {
+    static Executed execute(Op transaction, UnaryOperator<String> found) {
         SortedMap<String, String> written = new TreeMap<>();
-        var completed = new ArrayList<List<@Nullable Object>>();
-        for (TransactionStep step : TransactionStep.allOf(steps)) {
+        var read = new ArrayList<List<Object>>();
+        for (TransactionStep step : TransactionStep.allOf(transaction.value())) {
             String key = String.valueOf(step.key());
             String list = written.getOrDefault(key, found.apply(key));
-            boolean appends = "append".equals(step.f());
-            if (appends) {
+            if (ListAppend.isRead(step)) {
+                read.add(list.isEmpty() ? List.of() : EtcdAnswer.elements(list));
+            } else {
                 written.put(key, list.isEmpty() ? "" + step.value() : list + "," + step.value());
             }
-            completed.add(Arrays.asList(
-                    step.f(), key, appends ? step.value() : list.isEmpty() ? List.of() : EtcdKeys.elements(list)));
         }
-        return new Executed(written, completed);
+        return new Executed(written, ListAppend.completed(transaction, read));
     }
 
-    private static Step write(Op op, Map<String, Found> found, Executed executed) {
+    /** @param found by name, the keys as they were read; a missing node where there is none */
+    private static Step write(Op op, Map<String, JsonNode> found) {
+        Executed executed = execute(
+                op,
+                key -> EtcdV3Calls.text(Objects.requireNonNull(found.get(key)).path("value")));
         if (executed.written().isEmpty()) {
             return Result.ok(executed.completed());
         }
         String unchanged = found.entrySet().stream()
-                .map(key -> "{\"key\":%s,\"target\":\"MOD\",\"mod_revision\":%s}"
-                        .formatted(
-                                EtcdV3Calls.quoted(key.getKey()), key.getValue().revision()))
+                .map(key -> EtcdV3Calls.condition(
+                        key.getKey(),
+                        Map.of("prevIndex", key.getValue().path("mod_revision").asText("0"))))
                 .collect(joining(","));
         String puts = executed.written().entrySet().stream()
                 .map(list -> "{\"request_put\":{\"key\":%s,\"value\":%s}}"
@@ -108,16 +95,13 @@ record EtcdTransactions(Reads reads) implements HttpCalls {
         return EtcdV3Calls.request(
                 "kv/txn",
                 "{\"compare\":[%s],\"success\":[%s]}".formatted(unchanged, puts),
-                reply -> failed(op, reply),
+                reply -> failed(op, EtcdAnswer.of(reply)),
                 answer -> answer.path("succeeded").asBoolean()
                         ? Result.ok(executed.completed())
                         : Result.fail(op.value(), "another transaction was faster"));
     }
 
-    private static Result failed(Op op, Reply reply) {
-        EtcdKeys.Answer answer = EtcdKeys.answer(reply);
-        return answer instanceof Rejected(String why)
-                ? Result.fail(op.value(), why)
-                : Result.info(op.value(), String.valueOf(answer));
+    private static Result failed(Op op, EtcdAnswer answer) {
+        return answer.failure(op.value(), answer.isRefused() ? answer.why() : answer.toString());
     }
 }

@@ -1,7 +1,5 @@
 package io.ordeal.harness.workload;
 
-import static java.util.stream.Collectors.joining;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -61,7 +58,7 @@ public final class EtcdV3Calls {
      */
     static Workload of(Workload named) {
         List<Workload> parts = named.parts().stream().map(EtcdV3Calls::part).toList();
-        return parts.size() == 1 ? parts.getFirst() : new MixedWorkload(parts);
+        return MixedWorkload.of(parts);
     }
 
     private static Workload part(Workload part) {
@@ -130,10 +127,10 @@ public final class EtcdV3Calls {
      */
     static Send request(String path, String body, Function<Reply, Step> other, Function<JsonNode, Step> next) {
         return new Send(new Call("POST", PATH + path, body).json(), reply -> {
-            Optional<JsonNode> json = reply instanceof Answered(int status, var _, String text) && status == 200
-                    ? EtcdKeys.parse(text)
-                    : Optional.empty();
-            return json.isPresent() ? next.apply(json.get()) : other.apply(withoutDoubt(reply));
+            var answer = EtcdAnswer.of(reply);
+            return answer.status() == 200 && answer.body().isObject()
+                    ? next.apply(answer.body())
+                    : other.apply(withoutDoubt(reply));
         });
     }
 
@@ -188,7 +185,11 @@ public final class EtcdV3Calls {
     }
 
     private static Reply found(long revision, JsonNode node) {
-        return answered(200, revision, JSON.createObjectNode().set("node", node).toString());
+        return answered(200, revision, event(node));
+    }
+
+    private static String event(JsonNode node) {
+        return JSON.createObjectNode().set("node", node).toString();
     }
 
     private static Reply answered(int status, long revision, String body) {
@@ -213,22 +214,16 @@ public final class EtcdV3Calls {
         String put = "{\"key\":%s,\"value\":%s,\"lease\":%s}".formatted(quoted(key), quoted(value), lease);
         return change("kv/put", put, condition(key, fields), next, answer -> {
             Step then = next.apply(written(key, value, revision(answer)));
-            return revision(answer) % COMPACTION == 0 ? compaction(revision(answer) - KEPT, then) : then;
+            String compaction = "{\"revision\":%s}".formatted(revision(answer) - KEPT);
+            return revision(answer) % COMPACTION == 0
+                    ? request("kv/compaction", compaction, _ -> then, _ -> then)
+                    : then;
         });
     }
 
     private static Reply written(String key, String value, long revision) {
-        return found(
-                revision,
-                JSON.createObjectNode()
-                        .put("key", "/" + key)
-                        .put("value", value)
-                        .put("modifiedIndex", revision));
-    }
-
-    /** @param then what follows, whether it succeeds or not */
-    private static Send compaction(long revision, Step then) {
-        return request("kv/compaction", "{\"revision\":%s}".formatted(revision), _ -> then, _ -> then);
+        ObjectNode node = JSON.createObjectNode().put("key", "/" + key).put("value", value);
+        return found(revision, node.put("modifiedIndex", revision));
     }
 
     /** The name of the new key is no number, but lists are in the order of revisions, and the answer has that in place of the name. */
@@ -280,18 +275,16 @@ public final class EtcdV3Calls {
     }
 
     /** Returns the comparison on which a change depends; empty if there is none. */
-    private static String condition(String key, Map<String, String> fields) {
-        return Stream.of(
-                        fields.containsKey("prevExist") ? "\"target\":\"CREATE\",\"create_revision\":0" : "",
-                        fields.containsKey("prevIndex")
-                                ? "\"target\":\"MOD\",\"mod_revision\":" + fields.get("prevIndex")
-                                : "",
-                        fields.containsKey("prevValue")
-                                ? "\"target\":\"VALUE\",\"value\":" + quoted(fields.get("prevValue"))
-                                : "")
-                .filter(comparison -> !comparison.isEmpty())
-                .map(comparison -> "{\"key\":%s,%s}".formatted(quoted(key), comparison))
-                .collect(joining());
+    static String condition(String key, Map<String, String> fields) {
+        String comparison = "{\"key\":" + quoted(key) + ",\"target\":";
+        if (fields.containsKey("prevExist")) {
+            return comparison + "\"CREATE\",\"create_revision\":0}";
+        } else if (fields.containsKey("prevIndex")) {
+            return comparison + "\"MOD\",\"mod_revision\":" + fields.get("prevIndex") + "}";
+        }
+        return fields.containsKey("prevValue")
+                ? comparison + "\"VALUE\",\"value\":" + quoted(fields.get("prevValue")) + "}"
+                : "";
     }
 
     /**
@@ -336,18 +329,13 @@ public final class EtcdV3Calls {
     /** Returns a line for each change, and one for the end of a watch whose changes the store has forgotten. */
     private static String changes(String lines) {
         var changes = new StringJoiner("\n");
-        lines.lines()
-                .flatMap(line -> EtcdKeys.parse(line).stream())
-                .map(line -> line.path("result"))
-                .forEach(result -> {
-                    result.path("events")
-                            .forEach(event -> changes.add(JSON.createObjectNode()
-                                    .set("node", node(event.path("kv")))
-                                    .toString()));
-                    if (result.has("compact_revision")) {
-                        changes.add("{\"errorCode\":401,\"index\":%s}".formatted(revision(result)));
-                    }
-                });
+        for (String line : lines.lines().toList()) {
+            JsonNode result = EtcdAnswer.parse(line).path("result");
+            result.path("events").forEach(event -> changes.add(event(node(event.path("kv")))));
+            if (result.has("compact_revision")) {
+                changes.add("{\"errorCode\":401,\"index\":%s}".formatted(revision(result)));
+            }
+        }
         return changes.toString();
     }
 }

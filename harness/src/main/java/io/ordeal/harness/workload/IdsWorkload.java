@@ -18,13 +18,12 @@ public final class IdsWorkload extends NamedWorkload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        return KeyedOps.of("generate", keyPrefix(), plan.keys());
+        return onAnyKey(plan, "generate", null);
     }
 
     /** Every client generates one of each kind. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(
-                keys(plan).stream().map(source -> new RecoveryRequest("generate", source)));
+        return RecoveryRequest.onEveryKey(keys(plan), RecoveryRequest.of("generate", _ -> null));
     }
 }

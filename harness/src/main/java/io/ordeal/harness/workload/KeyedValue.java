@@ -5,10 +5,15 @@ import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Repeat;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Outcome;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A value of one key of several. A history has it as the pair {@code [key value]}, as Jepsen does. */
@@ -20,6 +25,20 @@ public record KeyedValue(String key, @Nullable Object value) {
             return new KeyedValue(key, list.getLast());
         }
         throw new IllegalArgumentException("not a pair of key and value: " + pair);
+    }
+
+    /** Returns the value of an event that is the invocation of {@code f}; empty for all others. */
+    static Optional<KeyedValue> invoked(Event event, String f) {
+        return event instanceof Invocation && event.f().equals(f) ? Optional.of(of(event.value())) : Optional.empty();
+    }
+
+    /** Returns the value of an event that is a success of {@code f}; empty for all others. */
+    static Optional<KeyedValue> succeeded(Event event, String f) {
+        return event instanceof Completion end
+                        && end.outcome() == Outcome.OK
+                        && end.f().equals(f)
+                ? Optional.of(of(end.value()))
+                : Optional.empty();
     }
 
     /** Returns another value of the same key. */

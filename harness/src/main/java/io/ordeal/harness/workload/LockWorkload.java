@@ -1,7 +1,6 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Context;
@@ -9,18 +8,11 @@ import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.Reads;
-import io.ordeal.harness.workload.EtcdKeys.Answer;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Absent;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Found;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Mismatch;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Rejected;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Wire.Reply;
-import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -64,8 +56,8 @@ public final class LockWorkload extends NamedWorkload {
     @Override
     public Generator recovery(TestPlan plan) {
         return RecoveryRequest.dividingKeys(
-                this,
-                plan,
+                keys(plan),
+                plan.concurrency(),
                 (lock, _, _) -> new KeyedValue(lock, null).repeat("break"),
                 (lock, holder, _) -> new KeyedValue(lock, List.of(holder, 1L)).repeat("acquire"),
                 (_, _, acquired) -> KeyedValue.of(acquired).repeat("write"),
@@ -100,7 +92,7 @@ public final class LockWorkload extends NamedWorkload {
                 return new Next.Pending(this);
             }
             var random = context.random();
-            long process = context.free().get(random.nextInt(context.free().size()));
+            long process = context.anyFree(random);
             Held own = held.get(process);
             if (own == null || (own.isSlow() && random.nextInt(8) > 0)) {
                 return acquire(context, random);
@@ -130,28 +122,22 @@ public final class LockWorkload extends NamedWorkload {
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            return switch (event) {
-                case Invocation(var _, var _, long process, String f, Object value)
-                when f.equals("acquire") ->
-                    with(process, new Held(KeyedValue.of(value).key(), holder(KeyedValue.of(value)), 0));
-                case Completion completion -> after(completion);
-                default -> this;
-            };
+        public Generator after(Event event) {
+            if (event instanceof Invocation asking && event.f().equals("acquire")) {
+                var asked = KeyedValue.of(event.value());
+                return with(asking.process(), new Held(asked.key(), holder(asked), 0));
+            }
+            return event instanceof Completion completion ? completed(completion) : this;
         }
 
         private Ops with(long process, @Nullable Held changed) {
             var all = new TreeMap<>(held);
-            if (changed == null) {
-                all.remove(process);
-            } else {
-                all.put(process, changed);
-            }
+            all.compute(process, (_, _) -> changed);
             return new Ops(keys, unused, all);
         }
 
         /** A process that has not succeeded gives up its lock, and leaves it to the TTL. */
-        private Ops after(Completion completion) {
+        private Ops completed(Completion completion) {
             Held own = held.get(completion.process());
             boolean done = completion.outcome() != Outcome.OK || completion.f().equals("release");
             if (own == null || done) {
@@ -179,58 +165,45 @@ public final class LockWorkload extends NamedWorkload {
             return switch (f) {
                 case "acquire" -> {
                     String form = "prevExist=false&ttl=" + keyed.parts().getLast() + "&value=" + holder(keyed);
-                    yield new Send(EtcdKeys.put(lock, form), reply -> acquired(keyed, lock, reply));
+                    yield EtcdCall.put(lock, form).then(answer -> acquired(keyed, lock, answer));
                 }
                 case "release" ->
-                    new Send(EtcdKeys.delete(lock, "prevValue=" + keyed.value()), reply -> changed(keyed, reply));
-                case "break" -> new Send(EtcdKeys.delete(lock, ""), reply -> changed(keyed, reply));
-                case "write" -> new Send(EtcdKeys.get(resource, Reads.QUORUM), reply -> write(keyed, resource, reply));
+                    EtcdCall.delete(lock, "prevValue=" + keyed.value()).then(answer -> changed(keyed, answer));
+                case "break" -> EtcdCall.delete(lock, "").then(answer -> changed(keyed, answer));
+                case "write" -> EtcdCall.get(resource, Reads.QUORUM).then(old -> write(keyed, resource, old));
                 default -> throw new IllegalArgumentException("not an operation on locks: " + f);
             };
         });
     }
 
     /** If the lock exists, an earlier attempt of the same holder may have created it. */
-    private static Step acquired(KeyedValue keyed, String lock, Reply reply) {
-        Result acquired = EtcdKeys.written(keyed, reply, EtcdKeys::modified);
-        boolean isRefusal = reply instanceof Answered && EtcdKeys.answer(reply) instanceof Rejected;
-        return isRefusal && holder(keyed) < 0
-                ? new Send(
-                        EtcdKeys.get(lock, Reads.QUORUM),
-                        read -> EtcdKeys.answer(read) instanceof Found(var node)
-                                        && node.path("value").asText().equals("" + holder(keyed))
-                                ? keyed.ok(EtcdKeys.modified(node))
-                                : acquired)
-                : acquired;
+    private static Step acquired(KeyedValue keyed, String lock, EtcdAnswer answer) {
+        Result acquired = answer.written(keyed, EtcdAnswer::modified);
+        if (answer.status() / 100 != 4 || holder(keyed) >= 0) {
+            return acquired;
+        }
+        return EtcdCall.get(lock, Reads.QUORUM)
+                .then(read -> read.isFound() && read.text().equals("" + holder(keyed))
+                        ? keyed.ok(EtcdAnswer.modified(read.node()))
+                        : acquired);
     }
 
     /** If a condition does not hold, the operation succeeds without an index. */
-    private static Result changed(KeyedValue keyed, Reply reply) {
-        Answer answer = EtcdKeys.answer(reply);
-        return answer instanceof Absent || answer instanceof Mismatch
-                ? keyed.ok(null)
-                : EtcdKeys.written(keyed, reply, EtcdKeys::modified);
+    private static Result changed(KeyedValue keyed, EtcdAnswer answer) {
+        return answer.isAbsent() || answer.isMismatch() ? keyed.ok(null) : answer.written(keyed, EtcdAnswer::modified);
     }
 
     /** Second call of a write: replaces the resource, unless a later holder has written it, or it has changed since. */
-    private static Step write(KeyedValue keyed, String resource, Reply reply) {
+    private static Step write(KeyedValue keyed, String resource, EtcdAnswer old) {
         long fence = (Long) Objects.requireNonNull(keyed.value());
-        return switch (EtcdKeys.answer(reply)) {
-            case Found(var node) when node.path("value").asLong() > fence -> keyed.ok(null);
-            case Found(var node) -> {
-                String form = "prevIndex=" + node.path("modifiedIndex").asLong() + "&value=" + fence;
-                yield new Send(EtcdKeys.put(resource, form), put -> written(keyed, put));
-            }
-            case Absent _ ->
-                new Send(EtcdKeys.put(resource, "prevExist=false&value=" + fence), put -> written(keyed, put));
-            case Answer other -> keyed.fail("nothing was written: " + other);
-        };
-    }
-
-    /** Another write in between is no refusal: the holder may try again. */
-    private static Result written(KeyedValue keyed, Reply reply) {
-        return EtcdKeys.answer(reply) instanceof Mismatch(String cause)
-                ? keyed.fail("comparison failed: " + cause)
-                : changed(keyed, reply);
+        if (!old.isFound() && !old.isAbsent()) {
+            return keyed.fail("nothing was written: " + old);
+        }
+        if (old.isFound() && old.node().path("value").asLong() > fence) {
+            return keyed.ok(null);
+        }
+        // Another write in between is no refusal: the holder may try again.
+        return EtcdCall.put(resource, old.unchanged() + "&value=" + fence)
+                .then(put -> put.isMismatch() ? keyed.fail(put.why()) : changed(keyed, put));
     }
 }

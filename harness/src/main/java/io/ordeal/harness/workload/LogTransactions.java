@@ -1,8 +1,7 @@
 package io.ordeal.harness.workload;
 
-import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
-import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param positions by log, the offset behind the last entry that a transaction has polled
  * @param next an element that no operation has had
  */
-record LogTransactions(List<String> logs, SortedMap<String, Long> positions, long next) implements Generator {
+record LogTransactions(List<String> logs, SortedMap<String, Long> positions, long next) implements Draw {
 
     static final String F = "txn";
     /** More than all elements that single operations append. */
@@ -32,8 +32,7 @@ record LogTransactions(List<String> logs, SortedMap<String, Long> positions, lon
     static final List<Object> ABORT = Collections.unmodifiableList(Arrays.asList("abort", null, null));
 
     @Override
-    public Next next(Context context) {
-        var random = context.random();
+    public Repeat draw(SplittableRandom random) {
         var steps = new ArrayList<List<Object>>();
         for (int number = random.nextInt(2, MOST_STEPS + 1); number > 0; number--) {
             String log = logs.get(random.nextInt(logs.size()));
@@ -45,11 +44,11 @@ record LogTransactions(List<String> logs, SortedMap<String, Long> positions, lon
         if (random.nextInt(5) == 0) {
             steps.add(ABORT);
         }
-        return Repeat.onFreeProcess(context, random.nextInt(), F, List.copyOf(steps), this);
+        return new Repeat(F, List.copyOf(steps));
     }
 
     @Override
-    public Generator update(Context context, Event event) {
+    public Generator after(Event event) {
         if (event instanceof Invocation invocation && invocation.f().equals(F)) {
             return new LogTransactions(logs, positions, next + MOST_STEPS);
         }

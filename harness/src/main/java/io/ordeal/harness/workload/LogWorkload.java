@@ -1,7 +1,7 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.generate.Context;
-import io.ordeal.harness.generate.EachThread;
+import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
 import io.ordeal.harness.generate.Next;
@@ -13,10 +13,10 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.TransactionStep;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Finds elements that are lost, skipped, doubled or reordered, those of failed appends, and transactions that took effect in part.
  */
 public final class LogWorkload extends NamedWorkload {
-
-    private static final Duration RETRY = Duration.ofMillis(100);
 
     private final boolean consumers;
     private final boolean transactions;
@@ -58,7 +56,7 @@ public final class LogWorkload extends NamedWorkload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        Generator appends = KeyedOps.adding("append", keyPrefix(), plan.keys());
+        Generator appends = adding(plan, "append");
         Generator polls = new Polls(keyPrefix(), plan.keys(), new TreeMap<>());
         var mixed = new ArrayList<>(List.of(appends, polls, polls));
         if (consumers) {
@@ -81,11 +79,8 @@ public final class LogWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        var polls = new EachThread(new Phases(keys(plan).stream()
-                .flatMap(log -> Stream.<Generator>of(
-                        new RecoveryRequest("append", log, RecoveryRequest::element).untilOk(),
-                        new UntilSeen(log, 0, 0)))
-                .toList()));
+        Generator polls = RecoveryRequest.inOrderOfKeys(
+                keys(plan), RecoveryRequest.adding("append"), (log, _) -> new UntilSeen(log, 0, 0));
         return consumers ? Phases.of(polls, ConsumerGroup.untilDone(keys(plan))) : polls;
     }
 
@@ -104,25 +99,21 @@ public final class LogWorkload extends NamedWorkload {
      *
      * @param positions by log, the offset behind the last entry that was polled
      */
-    private record Polls(String prefix, int logs, SortedMap<String, Long> positions) implements Generator {
+    private record Polls(String prefix, int logs, SortedMap<String, Long> positions) implements Draw {
 
         @Override
-        public Next next(Context context) {
-            var random = context.random();
+        public Repeat draw(SplittableRandom random) {
             String log = prefix + random.nextInt(logs);
             long position = positions.getOrDefault(log, 0L);
             long from = random.nextInt(4) == 0 ? random.nextLong(position + 1) : position;
-            return Repeat.onFreeProcess(context, random.nextInt(), "poll", new KeyedValue(log, from).pair(), this);
+            return new KeyedValue(log, from).repeat("poll");
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            if (!(event instanceof Completion poll) || !poll.f().equals("poll") || poll.outcome() != Outcome.OK) {
-                return this;
-            }
-            var polled = KeyedValue.of(poll.value());
+        public Generator after(Event event) {
             var changed = new TreeMap<>(positions);
-            changed.merge(polled.key(), behind(polled.value(), 0), Math::max);
+            KeyedValue.succeeded(event, "poll")
+                    .ifPresent(polled -> changed.merge(polled.key(), behind(polled.value(), 0), Math::max));
             return new Polls(prefix, logs, changed);
         }
     }
@@ -152,11 +143,11 @@ public final class LogWorkload extends NamedWorkload {
             if (!(event instanceof Completion poll) || !poll.f().equals("poll")) {
                 return this;
             }
-            long later = context.now() + RETRY.toNanos();
+            long later = context.now() + RecoveryRequest.RETRY.toNanos();
             if (poll.outcome() != Outcome.OK) {
                 return new UntilSeen(log, position, later);
             }
-            Long own = RecoveryRequest.element(context.among().first());
+            Long own = RecoveryRequest.element(context.among().getFirst());
             Object polled = KeyedValue.of(poll.value()).value();
             boolean seen = polled instanceof List<?> entries
                     && entries.stream().anyMatch(entry -> entry instanceof List<?> pair && own.equals(pair.getLast()));

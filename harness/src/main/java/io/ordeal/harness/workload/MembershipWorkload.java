@@ -1,9 +1,9 @@
 package io.ordeal.harness.workload;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Chain;
@@ -15,18 +15,13 @@ import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Completion;
-import io.ordeal.histories.op.Event.Invocation;
-import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Wire.Call;
-import io.ordeal.nemesis.cluster.Wire.Reply;
-import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
-import io.ordeal.nemesis.cluster.Wire.Reply.Refused;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +36,7 @@ public final class MembershipWorkload extends NamedWorkload {
 
     private static final String KEY = "members";
     private static final String TARGET = "/v2/members";
+    private static final EtcdCall LIST = new EtcdCall("GET", TARGET, "");
     private static final Pattern ADDRESS = Pattern.compile("http://127\\.0\\.0\\.1:([2-5][0-9]{4})");
 
     /** The addresses of members are ports from here on. */
@@ -89,11 +85,6 @@ public final class MembershipWorkload extends NamedWorkload {
      */
     private record Ops(long added, List<Object> present, List<Object> removed) implements Generator {
 
-        Ops {
-            present = List.copyOf(present);
-            removed = List.copyOf(removed);
-        }
-
         @Override
         public Next next(Context context) {
             var random = context.random();
@@ -107,37 +98,34 @@ public final class MembershipWorkload extends NamedWorkload {
                         ? repeat("remove", removed.getLast())
                         : repeat("add", FIRST_PORT + added % PORTS);
             }
-            return Repeat.onFreeProcess(context, draw, operation.f(), operation.value(), this);
+            return operation.onFreeProcess(context, draw, this);
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            Object value = event instanceof Invocation || event instanceof Completion
-                    ? KeyedValue.of(event.value()).value()
-                    : null;
-            return switch (event) {
-                case Invocation _ when event.f().equals("add") -> new Ops(added + 1, present, removed);
-                case Invocation _ when event.f().equals("remove") && value != null -> without(value);
-                case Completion completion
-                when completion.outcome() == Outcome.OK && value != null ->
-                    switch (event.f()) {
-                        case "add" -> with(List.of(value));
-                        case "list" ->
-                            new Ops(added, List.of(), removed)
-                                    .with(((List<?>) value)
-                                            .stream()
-                                                    .<Object>map(member -> ((List<?>) member).getFirst())
-                                                    .toList());
-                        default -> this;
-                    };
-                default -> this;
-            };
+        public Generator after(Event event) {
+            if (KeyedValue.invoked(event, "add").isPresent()) {
+                return new Ops(added + 1, present, removed);
+            }
+            return KeyedValue.invoked(event, "remove")
+                    .map(KeyedValue::value)
+                    .map(this::without)
+                    .or(() -> KeyedValue.succeeded(event, "add")
+                            .map(KeyedValue::value)
+                            .map(id -> with(present, Stream.of(id))))
+                    .or(() -> KeyedValue.succeeded(event, "list").map(list -> with(List.of(), ids(list))))
+                    .orElse(this);
         }
 
-        private Ops with(List<Object> ids) {
-            var more = new ArrayList<>(present);
-            ids.stream().filter(id -> !removed.contains(id)).forEach(more::add);
-            return new Ops(added, more, removed);
+        private static Stream<Object> ids(KeyedValue list) {
+            return list.parts().stream().map(member -> ((List<?>) member).getFirst());
+        }
+
+        private Ops with(List<Object> known, Stream<Object> ids) {
+            return new Ops(
+                    added,
+                    Stream.concat(known.stream(), ids.filter(id -> !removed.contains(id)))
+                            .toList(),
+                    removed);
         }
 
         /** Only the latest removals matter: lists that are older than that are rare. */
@@ -154,33 +142,29 @@ public final class MembershipWorkload extends NamedWorkload {
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
-            case "add" -> new Send(add(keyed), reply -> added(keyed, reply));
-            case "remove" -> new Send(remove(keyed.value()), reply -> removed(keyed, reply));
-            case "list" -> new Send(new Call("GET", TARGET, ""), reply -> listed(keyed, reply));
-            case "clear" ->
-                new Send(
-                        new Call("GET", TARGET, ""),
-                        reply -> members(reply)
-                                .map(members -> clear(keyed, members, keyed.ok()))
-                                .orElseGet(() -> keyed.fail("no list: " + reply)));
+            case "add" ->
+                new EtcdCall("POST", TARGET, addresses(keyed, 1)).asRoot().then(answer -> added(keyed, answer));
+            case "remove" -> remove(keyed.value()).then(answer -> removed(keyed, answer));
+            case "list", "clear" ->
+                LIST.then(list -> {
+                    if (list.status() != 200) {
+                        return keyed.fail("no list: " + list.reply());
+                    }
+                    return f.equals("list") ? keyed.ok(members(list)) : clear(keyed, members(list), keyed.ok());
+                });
             default -> throw new IllegalArgumentException("not an operation on members: " + f);
         });
     }
 
-    private static Call add(KeyedValue keyed) {
-        return new Call("POST", TARGET, "{\"peerURLs\":[\"http://127.0.0.1:" + keyed.value() + "\"]}")
-                .json()
-                .as("root", AuthWorkload.PASSWORD);
+    /** Returns so many addresses of a member. It is known by the first one. */
+    private static String addresses(KeyedValue member, int number) {
+        return IntStream.rangeClosed(1, number)
+                .mapToObj(host -> "\"http://127.0.0.%s:%s\"".formatted(host, member.value()))
+                .collect(joining(",", "{\"peerURLs\":[", "]}"));
     }
 
-    /** Changes the addresses of a member, which must not change anything else. It keeps the first one, by which it is known. */
-    private static Call withAnotherAddress(String id, long port) {
-        String both = "{\"peerURLs\":[\"http://127.0.0.1:%s\",\"http://127.0.0.2:%s\"]}".formatted(port, port);
-        return new Call("PUT", TARGET + "/" + id, both).json().as("root", AuthWorkload.PASSWORD);
-    }
-
-    private static Call remove(@Nullable Object id) {
-        return new Call("DELETE", TARGET + "/" + id, "").as("root", AuthWorkload.PASSWORD);
+    private static EtcdCall remove(@Nullable Object id) {
+        return new EtcdCall("DELETE", TARGET + "/" + id, "").asRoot();
     }
 
     /**
@@ -188,80 +172,56 @@ public final class MembershipWorkload extends NamedWorkload {
      * status 409, or with 500 if too many members have not been started. Without such a member, the others are left over from requests
      * that took effect late; in recovery they are removed, so that the next attempt succeeds.
      */
-    private static Step added(KeyedValue keyed, Reply reply) {
-        return switch (reply) {
-            case Answered(int status, var _, String body)
-            when status == 201 && json(body).path("id").isTextual() -> {
-                String id = json(body).path("id").textValue();
-                yield keyed.value() instanceof Long port && port % 2 == 1
-                        ? new Send(withAnotherAddress(id, port), _ -> keyed.ok(id))
-                        : keyed.ok(id);
-            }
-            case Answered(int status, var _, var _)
-            when status == 409 || status >= 500 ->
-                new Send(new Call("GET", TARGET, ""), list -> {
-                    List<List<Object>> members = members(list).orElse(List.of());
-                    var unknown = keyed.info("" + reply);
-                    return members.stream()
-                            .filter(member -> member.getLast().equals(keyed.value()))
-                            .findFirst()
-                            .<Step>map(member -> keyed.ok(member.getFirst()))
-                            .orElseGet(() -> isRecovery(keyed) ? clear(keyed, members, unknown) : unknown);
-                });
-            default -> unsuccessful(keyed, reply);
-        };
-    }
-
-    private static boolean isRecovery(KeyedValue added) {
-        return added.value() instanceof Long port && port >= RECOVERY_PORT;
+    private static Step added(KeyedValue keyed, EtcdAnswer answer) {
+        long port = (Long) Objects.requireNonNull(keyed.value());
+        String id = answer.body().path("id").textValue();
+        if (answer.status() == 201 && id != null) {
+            // Every other member gets one more address, which must not change anything else.
+            return port % 2 == 1
+                    ? new EtcdCall("PUT", TARGET + "/" + id, addresses(keyed, 2))
+                            .asRoot()
+                            .then(_ -> keyed.ok(id))
+                    : keyed.ok(id);
+        }
+        if (answer.status() != 409 && answer.status() < 500) {
+            return answer.failure(keyed.pair(), "" + answer.reply());
+        }
+        Result unknown = keyed.info("" + answer.reply());
+        return LIST.then(list -> members(list).stream()
+                .filter(member -> member.getLast().equals(port))
+                .findFirst()
+                .<Step>map(member -> keyed.ok(member.getFirst()))
+                .orElseGet(() -> port >= RECOVERY_PORT ? clear(keyed, members(list), unknown) : unknown));
     }
 
     /** Status 410 says that the member was removed before. */
-    private static Result removed(KeyedValue keyed, Reply reply) {
-        return switch (reply) {
-            case Answered(int status, var _, var _) when status == 204 || status == 410 -> keyed.ok();
-            case Answered(int status, var _, var _) when status == 404 -> keyed.ok(null);
-            default -> unsuccessful(keyed, reply);
+    private static Result removed(KeyedValue keyed, EtcdAnswer answer) {
+        return switch (answer.status()) {
+            case 204, 410 -> keyed.ok();
+            case 404 -> keyed.ok(null);
+            default -> answer.failure(keyed.pair(), "" + answer.reply());
         };
-    }
-
-    private static Result unsuccessful(KeyedValue keyed, Reply reply) {
-        boolean definite = reply instanceof Refused
-                || (reply instanceof Answered(int status, var _, var _) && status >= 400 && status < 500);
-        return definite ? keyed.fail("" + reply) : keyed.info("" + reply);
-    }
-
-    private static Result listed(KeyedValue keyed, Reply reply) {
-        return members(reply).map(members -> keyed.ok(members)).orElseGet(() -> keyed.fail("no list: " + reply));
     }
 
     /** Removes one member after the other, and completes with this result if there is an answer to each request. */
     private static Step clear(KeyedValue keyed, List<List<Object>> members, Result result) {
-        return members.isEmpty()
-                ? result
-                : new Send(
-                        remove(members.getFirst().getFirst()),
-                        reply -> reply instanceof Answered(int status, var _, var _) && status < 500
-                                ? clear(keyed, members.subList(1, members.size()), result)
-                                : keyed.info("" + reply));
+        if (members.isEmpty()) {
+            return result;
+        }
+        List<List<Object>> others = members.subList(1, members.size());
+        return remove(members.getFirst().getFirst())
+                .then(answer -> answer.isBelow(500) ? clear(keyed, others, result) : keyed.info("" + answer.reply()));
     }
 
-    /** Returns the id and the address of each member that a client has added; empty if the reply is no list. */
-    private static Optional<List<List<Object>>> members(Reply reply) {
-        if (!(reply instanceof Answered(int status, var _, String body)) || status != 200) {
-            return Optional.empty();
-        }
+    /** Returns the id and the address of each member that a client has added; none if the answer is no list. */
+    private static List<List<Object>> members(EtcdAnswer list) {
         var members = new ArrayList<List<Object>>();
-        for (JsonNode member : json(body).path("members")) {
+        for (JsonNode member : list.body().path("members")) {
             Matcher address = ADDRESS.matcher(member.path("peerURLs").path(0).asText());
             if (address.matches()) {
                 members.add(List.of(member.path("id").asText(), Long.valueOf(address.group(1))));
             }
         }
-        return Optional.of(members);
-    }
-
-    private static JsonNode json(String body) {
-        return EtcdKeys.parse(body).orElseGet(MissingNode::getInstance);
+        return members;
     }
 }

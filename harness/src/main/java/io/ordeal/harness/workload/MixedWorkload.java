@@ -15,11 +15,10 @@ import io.ordeal.histories.checker.Check;
 import io.ordeal.histories.checker.Checker;
 import io.ordeal.histories.checker.OnlineCheck;
 import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Disturbance;
-import io.ordeal.histories.op.Event.Invocation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Several workloads on one cluster at the same time. Each sees and judges only the operations on its own keys. */
@@ -27,6 +26,11 @@ record MixedWorkload(List<Workload> parts) implements Workload {
 
     MixedWorkload {
         parts = List.copyOf(parts);
+    }
+
+    /** Returns a mixture of several, or the only one. */
+    static Workload of(List<Workload> parts) {
+        return parts.size() == 1 ? parts.getFirst() : new MixedWorkload(parts);
     }
 
     @Override
@@ -41,15 +45,17 @@ record MixedWorkload(List<Workload> parts) implements Workload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        return Any.of(parts.stream()
-                .<Generator>map(part -> new Own(part, part.operations(plan)))
-                .toList());
+        return sideBySide(part -> part.operations(plan));
     }
 
     @Override
     public Generator recovery(TestPlan plan) {
+        return sideBySide(part -> part.recovery(plan));
+    }
+
+    private Generator sideBySide(Function<Workload, Generator> generator) {
         return Any.of(parts.stream()
-                .<Generator>map(part -> new Own(part, part.recovery(plan)))
+                .<Generator>map(part -> new Own(part, generator.apply(part)))
                 .toList());
     }
 
@@ -88,11 +94,7 @@ record MixedWorkload(List<Workload> parts) implements Workload {
 
         @Override
         public Next next(Context context) {
-            return switch (inner.next(context)) {
-                case Next.Emit(var op, Generator rest) -> new Next.Emit(op, new Own(part, rest));
-                case Next.Pending(Generator rest) -> new Next.Pending(new Own(part, rest));
-                case Next.Done done -> done;
-            };
+            return inner.next(context).wrapped(rest -> new Own(part, rest));
         }
 
         @Override
@@ -110,11 +112,7 @@ record MixedWorkload(List<Workload> parts) implements Workload {
 
     /** All parts learn of faults. */
     private static boolean isOf(Workload part, Event event) {
-        return switch (event) {
-            case Invocation invocation -> part.owns(invocation.value());
-            case Completion completion -> part.owns(completion.value());
-            case Disturbance _ -> true;
-        };
+        return event instanceof Disturbance || part.owns(event.value());
     }
 
     /** A checker of one part, which sees only the events of that part. */

@@ -1,7 +1,6 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.generate.Context;
-import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Limit;
 import io.ordeal.harness.generate.Next;
@@ -21,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,11 +65,10 @@ public final class MutexWorkload extends NamedWorkload {
     public Generator recovery(TestPlan plan) {
         return Phases.of(
                 new ReleaseAll(new Holders(new TreeMap<>())),
-                new EachThread(new Phases(keys(plan).stream()
-                        .flatMap(lock -> Stream.<Generator>of(
-                                new RecoveryRequest("acquire", lock, _ -> milliseconds()).untilOk(),
-                                new Limit(1, new RecoveryRequest("release", lock))))
-                        .toList())));
+                RecoveryRequest.inOrderOfKeys(
+                        keys(plan),
+                        RecoveryRequest.of("acquire", _ -> milliseconds()),
+                        (lock, _) -> new Limit(1, new KeyedValue(lock, null).repeat("release"))));
     }
 
     /**
@@ -167,7 +164,7 @@ public final class MutexWorkload extends NamedWorkload {
         }
 
         @Override
-        public Generator update(Context context, Event event) {
+        public Generator after(Event event) {
             var last = new TreeMap<>(former);
             if (event instanceof Invocation release && holders.acquired().containsKey(release.process())) {
                 last.put(release.process(), holders.acquired().get(release.process()));

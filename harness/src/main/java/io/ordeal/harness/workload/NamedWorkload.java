@@ -2,9 +2,16 @@ package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.generate.Draw;
+import io.ordeal.harness.generate.Elements;
+import io.ordeal.harness.generate.Generator;
+import io.ordeal.harness.generate.Reserve;
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checker;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** What it says about a workload that it is always the same: its name, its operations, and who judges them. */
 abstract class NamedWorkload implements Workload {
@@ -31,6 +38,25 @@ abstract class NamedWorkload implements Workload {
     /** @param begin takes the name of an operation and its value */
     static HttpCalls keyed(BiFunction<String, KeyedValue, Send> begin) {
         return op -> begin.apply(op.f(), KeyedValue.of(op.value()));
+    }
+
+    final String anyKey(TestPlan plan, SplittableRandom random) {
+        return keyPrefix + random.nextInt(plan.keys());
+    }
+
+    /** Returns the same operation on random keys. */
+    final Draw onAnyKey(TestPlan plan, String f, @Nullable Object value) {
+        return random -> new KeyedValue(anyKey(plan, random), value).repeat(f);
+    }
+
+    /** Returns operations on random keys, each with another element. */
+    final Generator adding(TestPlan plan, String f) {
+        return new Elements(element -> onAnyKey(plan, f, element));
+    }
+
+    /** Lets half of the clients only read, so that changes that time out do not keep them from reading at an isolated node. */
+    static Generator halfOnlyReading(Generator reads, Generator others) {
+        return new Reserve(50, reads, others);
     }
 
     /** Returns whether the number in the name of a key is odd. In some workloads, these are directories, and the others single keys. */

@@ -49,20 +49,22 @@ public final class ObjectWorkload extends NamedWorkload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        List<String> keys = keys(plan);
-        return new Draw(random -> {
-            String key = keys.get(random.nextInt(keys.size()));
+        Draw calls = random -> {
+            String key = anyKey(plan, random);
             String f = functions().get(random.nextInt(functions().size()));
-            return new Draw.Operation(f, new KeyedValue(key, draw(f, random)).pair());
-        });
+            return new KeyedValue(key, draw(f, random)).repeat(f);
+        };
+        return calls;
     }
 
     /** Every client calls every method of every object. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(keys(plan).stream()
-                .flatMap(key -> functions().stream()
-                        .map(f -> new RecoveryRequest(f, key, thread -> draw(f, new SplittableRandom(thread))))));
+        return RecoveryRequest.onEveryKey(
+                keys(plan),
+                functions().stream()
+                        .map(f -> RecoveryRequest.of(f, thread -> draw(f, new SplittableRandom(thread))))
+                        .toArray(RecoveryRequest[]::new));
     }
 
     private Object draw(String f, SplittableRandom random) {

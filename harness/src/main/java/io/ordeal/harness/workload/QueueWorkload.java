@@ -2,23 +2,16 @@ package io.ordeal.harness.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.HttpCalls.Step;
-import io.ordeal.harness.generate.Context;
-import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Following;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
-import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.Reserve;
 import io.ordeal.harness.generate.Stagger;
 import io.ordeal.harness.generate.UntilOk;
 import io.ordeal.harness.generate.While;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.workload.EtcdKeys.Answer;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Absent;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Found;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
@@ -26,11 +19,11 @@ import io.ordeal.histories.op.Outcome;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Adds elements to several queues, removes them, and reads whole queues. A queue is a directory, in which an enqueue creates a key
@@ -43,21 +36,23 @@ import java.util.stream.Stream;
  */
 public final class QueueWorkload extends NamedWorkload {
 
-    /** What a queue promises. */
+    /** What a queue promises, and the checker for that. */
     public enum Promise {
         /** First in, first out. */
-        IN_ORDER("in-order", "fifo-queue"),
+        IN_ORDER("fifo-queue"),
         /** Each element is delivered once, in any order. */
-        EXACTLY_ONCE("exactly-once", "exactly-once"),
+        EXACTLY_ONCE("exactly-once"),
         /** Each element is delivered, perhaps more than once. */
-        AT_LEAST_ONCE("at-least-once", "at-least-once");
+        AT_LEAST_ONCE("at-least-once");
 
-        private final String title;
         private final String checker;
 
-        Promise(String title, String checker) {
-            this.title = title;
+        Promise(String checker) {
             this.checker = checker;
+        }
+
+        private String words() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
 
@@ -75,10 +70,10 @@ public final class QueueWorkload extends NamedWorkload {
 
     private QueueWorkload(Promise promise, boolean reads) {
         super(
-                reads ? "queue" : "queue-" + promise.title,
+                reads ? "queue" : "queue-" + promise.words().replace(' ', '-'),
                 reads
                         ? "enqueues, dequeues, and reads of whole queues; first in, first out, nothing lost or twice"
-                        : "enqueues and dequeues; every element is delivered, " + promise.title.replace('-', ' '),
+                        : "enqueues and dequeues; every element is delivered, " + promise.words(),
                 reads ? List.of("enqueue", "dequeue", "read") : List.of("enqueue", "dequeue"),
                 Checkers.named(promise.checker));
         this.reads = reads;
@@ -103,77 +98,38 @@ public final class QueueWorkload extends NamedWorkload {
      */
     @Override
     public Generator operations(TestPlan plan) {
-        Generator enqueues = KeyedOps.adding("enqueue", keyPrefix(), plan.keys());
-        Generator dequeues = KeyedOps.of("dequeue", keyPrefix(), plan.keys());
+        Generator enqueues = adding(plan, "enqueue");
+        Generator dequeues = onAnyKey(plan, "dequeue", null);
         return reads
-                ? new Reserve(
-                        READERS,
-                        KeyedOps.of("read", keyPrefix(), plan.keys()),
-                        new Mix(List.of(enqueues, enqueues, dequeues, dequeues, dequeues)))
-                : new Mix(List.of(enqueues, enqueues, enqueues, dequeues, dequeues));
+                ? new Reserve(READERS, onAnyKey(plan, "read", null), Mix.of(2, enqueues, 3, dequeues))
+                : Mix.of(3, enqueues, 2, dequeues);
     }
 
     /** Every client adds an element to every queue, and then empties it together with the others. */
     @Override
     public Generator recovery(TestPlan plan) {
         List<String> queues = keys(plan);
+        RecoveryRequest enqueue = (queue, thread) -> new UntilOk(
+                new Stagger(RETRY, new KeyedValue(queue, RecoveryRequest.element(thread)).repeat("enqueue")));
         if (reads) {
-            return new EachThread(new Phases(queues.stream()
-                    .flatMap(queue -> Stream.of(enqueue(queue), new UntilEmpty(ENOUGH, dequeue(queue))))
-                    .toList()));
+            return RecoveryRequest.inOrderOfKeys(queues, enqueue, untilEmpty(ENOUGH));
         }
         // What was not delivered is lost for certain only if a queue is empty after the last enqueue.
         var deliveries = new Deliveries();
-        return new Following(
-                deliveries::follow,
-                Phases.of(
-                        new EachThread(new Phases(
-                                queues.stream().map(QueueWorkload::enqueue).toList())),
-                        new EachThread(new Phases(queues.stream()
-                                .<Generator>map(queue -> Phases.of(
-                                        new UntilEmpty(Integer.MAX_VALUE, dequeue(queue)),
-                                        new While(
-                                                _ -> deliveries.areMissing(queue),
-                                                new Stagger(REDELIVERY, new RecoveryRequest("dequeue", queue)))))
-                                .toList()))));
+        RecoveryRequest missing =
+                (queue, _) -> new While(() -> deliveries.areMissing(queue), dequeues(queue, REDELIVERY));
+        Generator emptying = RecoveryRequest.inOrderOfKeys(queues, untilEmpty(Integer.MAX_VALUE), missing);
+        return new Following(deliveries::follow, Phases.of(RecoveryRequest.inOrderOfKeys(queues, enqueue), emptying));
     }
 
-    private static Generator enqueue(String queue) {
-        return new UntilOk(new Stagger(RETRY, new RecoveryRequest("enqueue", queue, RecoveryRequest::element)));
+    private static Generator dequeues(String queue, Duration pause) {
+        return new Stagger(pause, new KeyedValue(queue, null).repeat("dequeue"));
     }
 
-    private static Generator dequeue(String queue) {
-        return new Stagger(RETRY, new RecoveryRequest("dequeue", queue));
-    }
-
-    /**
-     * One dequeue at a time, until one finds the queue empty.
-     *
-     * @param left number of elements to remove at most
-     */
-    private record UntilEmpty(int left, Generator inner) implements Generator {
-
-        @Override
-        public Next next(Context context) {
-            if (left == 0) {
-                return new Next.Done();
-            }
-            if (!context.idle()) {
-                return new Next.Pending(this);
-            }
-            return switch (inner.next(context)) {
-                case Next.Emit(var op, Generator rest) -> new Next.Emit(op, new UntilEmpty(left, rest));
-                case Next.Pending(Generator rest) -> new Next.Pending(new UntilEmpty(left, rest));
-                case Next.Done done -> done;
-            };
-        }
-
-        @Override
-        public Generator update(Context context, Event event) {
-            boolean ok = event instanceof Completion completion && completion.outcome() == Outcome.OK;
-            boolean isEmpty = ok && KeyedValue.of(event.value()).value() == null;
-            return new UntilEmpty(isEmpty ? 0 : left - (ok ? 1 : 0), inner.update(context, event));
-        }
+    /** One dequeue at a time, until one finds the queue empty, or so many elements are removed. */
+    private static RecoveryRequest untilEmpty(int most) {
+        return (queue, _) ->
+                new UntilOk(most, end -> KeyedValue.of(end.value()).value() == null, dequeues(queue, RETRY));
     }
 
     /** What was put into queues and has not come out. */
@@ -189,13 +145,13 @@ public final class QueueWorkload extends NamedWorkload {
             }
             var keyed = KeyedValue.of(end.value());
             Object element = keyed.value();
+            Set<Object> missing = elements.computeIfAbsent(keyed.key(), _ -> new LinkedHashSet<>());
             if (end.f().equals("enqueue")) {
                 if (end.outcome() == Outcome.OK) {
-                    elements.computeIfAbsent(keyed.key(), _ -> new LinkedHashSet<>())
-                            .add(Objects.requireNonNull(element));
+                    missing.add(Objects.requireNonNull(element));
                 }
             } else if (element != null) {
-                elements.getOrDefault(keyed.key(), new LinkedHashSet<>()).remove(element);
+                missing.remove(element);
             } else if (end.outcome() == Outcome.INFO) {
                 unknown.merge(keyed.key(), 1L, Long::sum);
             }
@@ -209,32 +165,26 @@ public final class QueueWorkload extends NamedWorkload {
 
     @Override
     public HttpCalls calls(TestPlan plan) {
-        return keyed((f, keyed) -> f.equals("enqueue")
-                ? new Send(
-                        EtcdKeys.post(keyed.key(), "value=" + keyed.value()), reply -> EtcdKeys.written(keyed, reply))
-                : new Send(
-                        EtcdKeys.list(keyed.key(), "sorted=true", plan.reads()),
-                        reply -> f.equals("read")
-                                ? EtcdKeys.read(keyed, reply, EtcdKeys::children, List.of())
-                                : remove(keyed, EtcdKeys.answer(reply))));
+        return keyed((f, keyed) -> {
+            EtcdCall list = EtcdCall.get(keyed.key(), plan.reads(), "sorted=true");
+            return switch (f) {
+                case "enqueue" ->
+                    EtcdCall.post(keyed.key(), "value=" + keyed.value()).writing(keyed);
+                case "read" -> list.reading(keyed, EtcdAnswer::children, List.of());
+                default -> list.then(answer -> remove(keyed, answer));
+            };
+        });
     }
 
     /** Second call of a dequeue: deletes the first key, unless another client was faster. */
-    private static Step remove(KeyedValue keyed, Answer answer) {
-        JsonNode first =
-                answer instanceof Found(JsonNode node) ? node.path("nodes").path(0) : null;
-        if (answer instanceof Absent || (first != null && first.isMissingNode())) {
-            return keyed.ok();
+    private static Step remove(KeyedValue keyed, EtcdAnswer list) {
+        if (!list.isFound() && !list.isAbsent()) {
+            return keyed.fail("nothing was removed: " + list);
         }
-        if (first == null) {
-            return keyed.fail("nothing was removed: " + answer);
-        }
-        var element =
-                new KeyedValue(keyed.key(), EtcdKeys.number(first.path("value").asText()));
-        return new Send(
-                EtcdKeys.delete(
-                        first.path("key").asText().substring(1),
-                        "prevIndex=" + first.path("modifiedIndex").asLong()),
-                reply -> EtcdKeys.written(element, reply));
+        JsonNode first = list.node().path("nodes").path(0);
+        return first.isMissingNode()
+                ? keyed.ok()
+                : EtcdCall.delete(first.path("key").asText().substring(1), "prevIndex=" + EtcdAnswer.modified(first))
+                        .writing(keyed.with(EtcdAnswer.value(first)));
     }
 }

@@ -8,22 +8,18 @@ import io.ordeal.harness.generate.Mix;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Parts;
-import io.ordeal.harness.generate.Reserve;
+import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.LinearizabilityChecker;
 import io.ordeal.histories.model.NilRead;
 import io.ordeal.histories.model.Register;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
-import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,34 +65,32 @@ public final class RegisterWorkload extends NamedWorkload {
         return new RegisterWorkload(true, ALL_FUNCTIONS);
     }
 
-    /** Half of the clients only read, so that writes that time out do not keep them from reading at an isolated node. */
     @Override
     public Generator operations(TestPlan plan) {
-        Generator writes = drawn(Kind.WRITE, plan.keys());
-        Generator swaps = drawn(deletes ? Kind.CAS_OR_CREATE : Kind.CAS, plan.keys());
-        List<Generator> updates = deletes
-                ? List.of(
-                        writes,
-                        writes,
-                        writes,
-                        swaps,
-                        swaps,
-                        swaps,
-                        drawn(Kind.DELETE, plan.keys()),
-                        drawn(Kind.CAD, plan.keys()))
-                : functions().contains("cas") ? List.of(writes, swaps) : List.of(writes);
-        return new Ops(Known.nothing(plan.keys()), new Reserve(50, drawn(Kind.READ, plan.keys()), new Mix(updates)));
+        Generator writes = drawn(Kind.WRITE, plan);
+        Generator updates = deletes
+                ? new Mix(
+                        List.of(
+                                writes,
+                                drawn(Kind.CAS_OR_CREATE, plan),
+                                drawn(Kind.DELETE, plan),
+                                drawn(Kind.CAD, plan)),
+                        List.of(3, 3, 1, 1))
+                : new Mix(functions().contains("cas") ? List.of(writes, drawn(Kind.CAS, plan)) : List.of(writes));
+        return new Ops(
+                Collections.nCopies(plan.keys(), new KeyState(1, null)),
+                halfOnlyReading(drawn(Kind.READ, plan), updates));
     }
 
-    /** Every client reads every register, which shows lost writes, and then writes every one, which shows that it is served again. */
+    /** Every client reads every register, which shows lost writes, and then writes it, which shows that it is served again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        List<String> keys = keys(plan);
-        Stream<RecoveryRequest> reads = keys.stream().map(key -> new RecoveryRequest("read", key));
-        IntFunction<@Nullable Object> element =
-                deletes ? RecoveryRequest::element : thread -> FIRST_IN_RECOVERY + thread;
-        Stream<RecoveryRequest> writes = keys.stream().map(key -> new RecoveryRequest("write", key, element));
-        return RecoveryRequest.byEveryClient(Stream.concat(reads, writes));
+        return RecoveryRequest.onEveryKey(
+                keys(plan),
+                RecoveryRequest.READ,
+                deletes
+                        ? RecoveryRequest.adding("write")
+                        : RecoveryRequest.of("write", thread -> FIRST_IN_RECOVERY + thread));
     }
 
     @Override
@@ -128,8 +122,8 @@ public final class RegisterWorkload extends NamedWorkload {
     }
 
     /** Operations of one kind on random registers. Their values are {@link Choice choices}. */
-    private static Draw drawn(Kind kind, int registers) {
-        return Draw.of(kind.f, random -> new Choice(kind, random.nextInt(registers)));
+    private static Draw drawn(Kind kind, TestPlan plan) {
+        return random -> new Repeat(kind.f, new Choice(kind, random.nextInt(plan.keys())));
     }
 
     /** What an operation does, without its values. */
@@ -141,28 +135,30 @@ public final class RegisterWorkload extends NamedWorkload {
      *
      * @param choices operations without values, which do not depend on events
      */
-    private record Ops(Known known, Generator choices) implements Generator {
+    private record Ops(List<KeyState> registers, Generator choices) implements Generator {
 
         @Override
         public Next next(Context context) {
-            return switch (choices.next(context)) {
-                case Next.Emit(Op op, Generator rest) ->
-                    new Next.Emit(
-                            new Op(op.time(), op.process(), op.f(), value((Choice) Objects.requireNonNull(op.value()))),
-                            new Ops(known, rest));
-                case Next.Pending(Generator rest) -> new Next.Pending(new Ops(known, rest));
-                case Next.Done done -> done;
-            };
-        }
-
-        private Object value(Choice choice) {
-            KeyState register = known.registers().get(choice.register());
-            return new KeyedValue("r" + choice.register(), register.argument(choice.kind())).pair();
+            Next next = choices.next(context);
+            if (next instanceof Next.Emit(Op op, Generator rest)
+                    && op.value() instanceof Choice(Kind kind, int register)) {
+                return new KeyedValue("r" + register, registers.get(register).argument(kind))
+                        .emit(op.time(), op.process(), op.f(), new Ops(registers, rest));
+            }
+            return next.wrapped(rest -> new Ops(registers, rest));
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            return new Ops(known.after(event), choices);
+        public Generator after(Event event) {
+            if (!(event instanceof Invocation || (event instanceof Completion end && end.outcome() == Outcome.OK))) {
+                return this;
+            }
+            var keyed = KeyedValue.of(event.value());
+            int number = Integer.parseInt(keyed.key().substring(1));
+            Object value =
+                    event.f().equals("cas") && keyed.value() instanceof List<?> pair ? pair.getLast() : keyed.value();
+            KeyState changed = registers.get(number).after(event, value instanceof Long held ? held : null);
+            return new Ops(Parts.with(registers, number, changed), choices);
         }
     }
 
@@ -174,6 +170,14 @@ public final class RegisterWorkload extends NamedWorkload {
      */
     private record KeyState(long unwritten, @Nullable Long recent) {
 
+        /** @param value what the register holds once the operation has succeeded */
+        KeyState after(Event event, @Nullable Long value) {
+            if (event instanceof Completion) {
+                return new KeyState(unwritten, value);
+            }
+            return value != null && value >= unwritten ? new KeyState(value + 1, recent) : this;
+        }
+
         @Nullable
         Object argument(Kind kind) {
             return switch (kind) {
@@ -183,45 +187,6 @@ public final class RegisterWorkload extends NamedWorkload {
                 case CAS_OR_CREATE -> Arrays.asList(recent, unwritten);
                 case CAD -> Arrays.asList(recent == null ? NEVER : recent, null);
             };
-        }
-    }
-
-    /** What the history so far says about each register. */
-    private record Known(List<KeyState> registers) {
-
-        static Known nothing(int registers) {
-            return new Known(Collections.nCopies(registers, new KeyState(1, null)));
-        }
-
-        Known after(Event event) {
-            return switch (event) {
-                case Invocation(var _, var _, var _, String f, Object value) -> invoked(f, KeyedValue.of(value));
-                case Completion(var _, var _, var _, Outcome outcome, String f, Object value, var _)
-                when outcome == Outcome.OK -> succeeded(f, KeyedValue.of(value));
-                case Completion _, Disturbance _ -> this;
-            };
-        }
-
-        private Known invoked(String f, KeyedValue keyed) {
-            int number = indexOf(keyed.key());
-            KeyState register = registers.get(number);
-            return RegisterCalls.written(f, keyed) instanceof Long value && value >= register.unwritten()
-                    ? with(number, new KeyState(value + 1, register.recent()))
-                    : this;
-        }
-
-        private Known succeeded(String f, KeyedValue keyed) {
-            int number = indexOf(keyed.key());
-            Long value = RegisterCalls.written(f, keyed) instanceof Long known ? known : null;
-            return with(number, new KeyState(registers.get(number).unwritten(), value));
-        }
-
-        private Known with(int number, KeyState register) {
-            return new Known(Parts.with(registers, number, register));
-        }
-
-        private static int indexOf(String key) {
-            return Integer.parseInt(key.substring(1));
         }
     }
 }

@@ -1,26 +1,19 @@
 package io.ordeal.harness.workload;
 
-import static java.util.stream.Collectors.joining;
-
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.HttpCalls;
+import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.client.Result;
+import io.ordeal.harness.client.StoredValue;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.TestPlan.Reads;
-import io.ordeal.nemesis.cluster.Wire.Call;
-import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Sends requests as {@link io.ordeal.harness.etcd.EtcdTree} has them, and reads the whole answers.
@@ -28,8 +21,6 @@ import java.util.stream.Stream;
  * @param showsHidden whether a watch of a directory may be told of hidden keys that were changed before it began, as by etcd
  */
 record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Pattern COMPARED = Pattern.compile("\\[(.*?) != (.*?)\\]", Pattern.DOTALL);
 
@@ -53,28 +44,22 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
         if (!(keyed.value() instanceof Map<?, ?> parameters)) {
             throw new IllegalArgumentException("a request needs parameters: " + op);
         }
-        return new Send(call(op.f(), keyed.key(), parameters), reply -> result(op.f(), keyed, reply));
+        return call(op.f(), keyed.key(), parameters).then(answer -> result(op.f(), keyed, answer));
     }
 
-    private Call call(String f, String directory, Map<?, ?> parameters) {
+    private EtcdCall call(String f, String directory, Map<?, ?> parameters) {
         String more = f.equals("watch") ? "wait=true" : f.equals("get") && reads == Reads.QUORUM ? "quorum=true" : "";
-        String form = Stream.concat(
-                        Stream.of(more).filter(one -> !one.isEmpty()),
-                        parameters.entrySet().stream()
-                                .filter(each -> !"path".equals(each.getKey()))
-                                .map(each -> each.getKey() + "=" + encoded(written(each.getKey(), each.getValue()))))
-                .collect(joining("&"));
-        String target = "/v2/keys/" + directory
-                + encoded(String.valueOf(parameters.get("path"))).replace("%2F", "/");
+        String form = parameters.entrySet().stream()
+                .filter(each -> !"path".equals(each.getKey()))
+                .map(each -> each.getKey() + "=" + EtcdCall.encoded(written(each.getKey(), each.getValue())))
+                .reduce(more, EtcdCall::and);
+        String key = directory + parameters.get("path");
         return switch (f) {
-            case "put", "post" -> new Call(f.toUpperCase(Locale.ROOT), target, form);
-            case "delete" -> new Call("DELETE", form.isEmpty() ? target : target + "?" + form, "");
-            default -> new Call("GET", form.isEmpty() ? target : target + "?" + form, "");
+            case "put" -> EtcdCall.put(key, form);
+            case "post" -> EtcdCall.post(key, form);
+            case "delete" -> EtcdCall.delete(key, form);
+            default -> EtcdCall.get(key, Reads.LOCAL, form);
         };
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static String written(Object name, Object value) {
@@ -95,32 +80,20 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
     /** Returns the number that a text stands for; text that no client wrote as it is. */
     private static Object number(String text) {
         int end = text.indexOf(' ');
-        Object number = EtcdKeys.number(end < 0 ? text : text.substring(0, end));
+        Object number = StoredValue.parse(end < 0 ? text : text.substring(0, end));
         return number instanceof Long known && text(known).equals(text) ? known : text;
     }
 
-    private Result result(String f, KeyedValue keyed, Reply reply) {
-        boolean reads = f.equals("get") || f.equals("watch");
-        if (!(reply instanceof Answered answered)) {
-            return reads || reply instanceof Reply.Refused
-                    ? keyed.fail(String.valueOf(reply))
-                    : keyed.info(String.valueOf(reply));
+    private Result result(String f, KeyedValue keyed, EtcdAnswer answer) {
+        int error = answer.errorCode();
+        if (error <= LAST_ERROR_OF_REQUESTS && (error > 0 || answer.body().has("action"))) {
+            Map<String, Object> fields = answer(f, keyed.key(), answer);
+            return showsHidden && f.equals("watch") && isHidden(fields)
+                    ? keyed.fail("the event is that of a hidden key")
+                    : keyed.ok(fields);
         }
-        try {
-            JsonNode body = JSON.readTree(answered.body());
-            int error = body.path("errorCode").asInt();
-            if (body.isObject() && error <= LAST_ERROR_OF_REQUESTS && (error > 0 || body.has("action"))) {
-                Map<String, Object> answer = answer(f, keyed.key(), answered, body);
-                return showsHidden && f.equals("watch") && isHidden(answer)
-                        ? keyed.fail("the event is that of a hidden key")
-                        : keyed.ok(answer);
-            }
-        } catch (JacksonException e) {
-            // Told by the result below.
-        }
-        boolean refused = answered.status() >= 400 && answered.status() < 500;
-        String why = EtcdKeys.excerpt(answered);
-        return reads || refused ? keyed.fail(why) : keyed.info(why);
+        String why = answer.reply() instanceof Answered answered ? HttpClient.excerpt(answered) : "" + answer.reply();
+        return f.equals("get") || f.equals("watch") ? keyed.fail(why) : answer.failure(keyed.pair(), why);
     }
 
     private static boolean isHidden(Map<String, Object> event) {
@@ -129,9 +102,10 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
     }
 
     /** A status that does not belong to the answer is added to it, so that it is found to be wrong. */
-    private static Map<String, Object> answer(String f, String directory, Answered answered, JsonNode body) {
+    private static Map<String, Object> answer(String f, String directory, EtcdAnswer answered) {
+        JsonNode body = answered.body();
         Map<String, Object> answer = fields("/" + directory, body);
-        answer.put("index", EtcdKeys.index(answered).orElse(0));
+        answer.put("index", answered.index().orElse(0));
         boolean brief = !body.has("node") && !body.has("errorCode");
         if (!brief && answered.status() != status(f, body)) {
             answer.put("status", (long) answered.status());

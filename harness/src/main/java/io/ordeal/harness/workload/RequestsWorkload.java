@@ -2,10 +2,10 @@ package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.etcd.EtcdTree;
-import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
-import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Parts;
+import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.LinearizabilityChecker;
@@ -13,13 +13,13 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Requests to the keys API with any combination of its parameters, in several directories: conditions, directories, hidden keys, keys
@@ -31,6 +31,9 @@ import java.util.SplittableRandom;
 public final class RequestsWorkload extends NamedWorkload {
 
     private static final String NAME = "requests";
+
+    /** Stands for the directories of the recovery, one for each client; their numbers begin here. */
+    private static final int OWN = 1_000_000;
 
     public RequestsWorkload() {
         super(
@@ -51,30 +54,21 @@ public final class RequestsWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        Map<String, Object> whole = parameters("path", "", "recursive", true);
-        var byKey = new ArrayList<List<Generator>>();
-        keys(plan).forEach(key -> byKey.add(List.of(new RecoveryRequest("get", key, _ -> whole))));
-        byKey.add(List.of(new Own("put", parameters("path", "/recovered", "value", 1L)), new Own("get", whole)));
-        return RecoveryRequest.byEveryClient(byKey);
+        String own = keyPrefix() + OWN;
+        return RecoveryRequest.onEveryKey(
+                Stream.concat(keys(plan).stream(), Stream.of(own)).toList(), (key, thread) -> {
+                    String directory = key.equals(own) ? keyPrefix() + (OWN + thread) : key;
+                    Generator list = untilOk("get", directory, "", "recursive", true);
+                    return key.equals(own)
+                            ? Phases.of(untilOk("put", directory, "/recovered", "value", 1L), list)
+                            : list;
+                });
     }
 
-    /** A request of each client for a directory of its own. */
-    private record Own(String f, Map<String, Object> parameters) implements Generator {
-
-        private static final int FIRST = 1_000_000;
-
-        @Override
-        public Next next(Context context) {
-            String key = NAME + "-" + (FIRST + context.among().first());
-            return Repeat.onFreeProcess(context, 0, f, new KeyedValue(key, parameters).pair(), this);
-        }
-    }
-
-    private static Map<String, Object> parameters(String name, Object value, String other, Object its) {
-        var parameters = new LinkedHashMap<String, Object>();
+    private static Generator untilOk(String f, String directory, String path, String name, Object value) {
+        var parameters = new LinkedHashMap<String, Object>(Map.of("path", path));
         parameters.put(name, value);
-        parameters.put(other, its);
-        return parameters;
+        return RecoveryRequest.untilOk(new KeyedValue(directory, parameters).repeat(f));
     }
 
     @Override
@@ -110,18 +104,11 @@ public final class RequestsWorkload extends NamedWorkload {
             return unknown < MOST_UNKNOWN ? "" : "-" + unknown / MOST_UNKNOWN;
         }
 
-        private static boolean isChange(Event event) {
-            return !event.f().equals("get") && !event.f().equals("watch");
-        }
-
-        Seen after(Invocation invocation) {
-            return isChange(invocation) ? new Seen(nodes, unknown, pending + 1) : this;
-        }
-
-        Seen after(Completion completion, KeyedValue keyed) {
-            return isChange(completion)
-                    ? new Seen(nodes, unknown, pending - 1).learning(completion, keyed)
-                    : learning(completion, keyed);
+        Seen after(Event event, KeyedValue keyed) {
+            int changes = event.f().equals("get") || event.f().equals("watch") ? 0 : 1;
+            return event instanceof Completion completion
+                    ? new Seen(nodes, unknown, pending - changes).learning(completion, keyed)
+                    : new Seen(nodes, unknown, pending + changes);
         }
 
         private Seen learning(Completion completion, KeyedValue keyed) {
@@ -135,52 +122,39 @@ public final class RequestsWorkload extends NamedWorkload {
                             && node.get("key") instanceof String path
                             && !path.isEmpty()
                             && node.get("modifiedIndex") instanceof Long index
-                    ? with(new Node(
-                            path, Optional.<Object>ofNullable(node.get("value")).orElse(0L), index))
+                    ? with(new Node(path, Objects.requireNonNullElse(node.get("value"), 0L), index))
                     : this;
         }
 
         private Seen with(Node node) {
-            var latest = new ArrayList<>(nodes);
-            latest.removeIf(one -> one.path().equals(node.path()));
-            latest.add(node);
-            return new Seen(
-                    List.copyOf(latest.subList(Math.max(0, latest.size() - MOST_NODES), latest.size())),
-                    unknown,
-                    pending);
+            List<Node> others = nodes.stream()
+                    .filter(one -> !one.path().equals(node.path()))
+                    .toList();
+            return new Seen(Parts.latest(others, MOST_NODES - 1, node), unknown, pending);
         }
     }
 
     /** @param next a value that no key has had */
-    private record Ops(List<Seen> directories, long next) implements Generator {
+    private record Ops(List<Seen> directories, long next) implements Draw {
 
         @Override
-        public Next next(Context context) {
-            var random = context.random();
+        public Repeat draw(SplittableRandom random) {
             int directory = random.nextInt(directories.size());
             Seen seen = directories.get(directory);
             var request = new Request(random, seen.nodes(), next);
             String f = seen.pending() < Seen.MOST_PENDING ? request.draw() : request.get();
-            String key = NAME + "-" + directory + seen.suffix();
-            return Repeat.onFreeProcess(
-                    context, random.nextInt(), f, new KeyedValue(key, request.parameters).pair(), this);
+            return new KeyedValue(NAME + "-" + directory + seen.suffix(), request.parameters).repeat(f);
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            if (!(event instanceof Invocation || event instanceof Completion)) {
+        public Generator after(Event event) {
+            if (event instanceof Event.Disturbance) {
                 return this;
             }
             var keyed = KeyedValue.of(event.value());
-            String[] words = keyed.key().split("-", -1);
-            int directory = Integer.parseInt(words[1]);
+            int directory = Integer.parseInt(keyed.key().split("-", -1)[1]);
             Seen seen = directories.get(directory);
-            Seen changed = seen;
-            if (keyed.key().equals(words[0] + "-" + directory + seen.suffix())) {
-                changed = event instanceof Completion completion
-                        ? seen.after(completion, keyed)
-                        : seen.after((Invocation) event);
-            }
+            Seen changed = keyed.key().equals(NAME + "-" + directory + seen.suffix()) ? seen.after(event, keyed) : seen;
             return new Ops(Parts.with(directories, directory, changed), event instanceof Invocation ? next + 1 : next);
         }
     }

@@ -1,9 +1,6 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
-import io.ordeal.harness.client.Result;
-import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Following;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
@@ -14,9 +11,6 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
-import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Wire.Call;
-import io.ordeal.nemesis.cluster.Wire.Reply;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,8 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds elements to several sets and reads them. Sets with an even number are the value of one key, which an addition reads and
@@ -61,12 +53,9 @@ public final class SetWorkload extends NamedWorkload {
      */
     @Override
     public Generator operations(TestPlan plan) {
-        Generator reads = KeyedOps.of("read", keyPrefix(), plan.keys());
-        Generator additions = KeyedOps.adding("add", keyPrefix(), plan.keys());
-        return new Mix(Stream.concat(
-                        Stream.of(linearizable ? additions : reads),
-                        Stream.generate(() -> linearizable ? reads : additions).limit(7))
-                .toList());
+        Generator reads = onAnyKey(plan, "read", null);
+        Generator additions = adding(plan, "add");
+        return linearizable ? Mix.of(1, additions, 7, reads) : Mix.of(1, reads, 7, additions);
     }
 
     /**
@@ -75,100 +64,59 @@ public final class SetWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        Generator requests = RecoveryRequest.byEveryClient(keys(plan).stream()
-                .flatMap(key -> Stream.of(
-                        new RecoveryRequest("read", key),
-                        new RecoveryRequest("add", key, RecoveryRequest::element),
-                        new RecoveryRequest("read", key))));
+        Generator requests = RecoveryRequest.onEveryKey(
+                keys(plan), RecoveryRequest.READ, RecoveryRequest.adding("add"), RecoveryRequest.READ);
         if (linearizable) {
             return requests;
         }
-        var additions = new Additions(plan.concurrency());
+        var additions = new Additions(plan.concurrency(), new TreeMap<>(), new TreeMap<>());
+        RecoveryRequest untilComplete = (set, thread) -> new While(
+                () -> additions.areMissing(set, thread),
+                new Stagger(REPLICATION, new KeyedValue(set, null).repeat("read")));
         return new Following(
-                additions::follow,
-                Phases.of(
-                        requests,
-                        new EachThread(new Phases(keys(plan).stream()
-                                .<Generator>map(key -> new While(
-                                        thread -> additions.areMissing(key, thread),
-                                        new Stagger(REPLICATION, new RecoveryRequest("read", key))))
-                                .toList()))));
+                additions::follow, Phases.of(requests, RecoveryRequest.inOrderOfKeys(keys(plan), untilComplete)));
     }
 
-    /** What was added to sets, and what clients have found there. */
-    private static final class Additions {
-
-        private final int threads;
-        private final Map<String, Set<Object>> added = new TreeMap<>();
-        /** By set, the last read of each thread. */
-        private final Map<String, Map<Integer, Reading>> found = new TreeMap<>();
-
-        /** Compared with what was added only when the recovery asks for it. */
-        private static final class Reading {
-            private final List<?> elements;
-            private @Nullable Boolean isComplete;
-
-            Reading(List<?> elements) {
-                this.elements = elements;
-            }
-
-            boolean has(Set<Object> all) {
-                Boolean known = isComplete;
-                if (known == null) {
-                    known = new LinkedHashSet<>(elements).containsAll(all);
-                    isComplete = known;
-                }
-                return known;
-            }
-        }
-
-        Additions(int threads) {
-            this.threads = threads;
-        }
+    /**
+     * What was added to sets, and what clients have found there.
+     *
+     * @param found by set, the last read of each thread
+     */
+    private record Additions(int threads, Map<String, Set<Object>> added, Map<String, Map<Long, Set<?>>> found) {
 
         void follow(Event event) {
-            if (event instanceof Completion end && end.outcome() == Outcome.OK) {
-                var keyed = KeyedValue.of(end.value());
-                if (end.f().equals("add")) {
-                    added.computeIfAbsent(keyed.key(), _ -> new LinkedHashSet<>())
-                            .add(Objects.requireNonNull(keyed.value()));
-                } else {
-                    found.computeIfAbsent(keyed.key(), _ -> new TreeMap<>())
-                            .put(
-                                    (int) (end.process() % threads),
-                                    new Reading(keyed.value() instanceof List<?> elements ? elements : List.of()));
-                }
-            }
+            KeyedValue.succeeded(event, "add")
+                    .ifPresent(add -> added.computeIfAbsent(add.key(), _ -> new LinkedHashSet<>())
+                            .add(Objects.requireNonNull(add.value())));
+            KeyedValue.succeeded(event, "read").ifPresent(read -> {
+                Set<?> elements = new LinkedHashSet<>(read.value() instanceof List<?> list ? list : List.of());
+                found.computeIfAbsent(read.key(), _ -> new TreeMap<>())
+                        .put(((Completion) event).process() % threads, elements);
+            });
         }
 
         /** Returns whether the last read of this thread missed something. */
-        boolean areMissing(String set, int thread) {
-            Reading last = found.getOrDefault(set, Map.of()).get(thread);
-            return last == null || !last.has(added.getOrDefault(set, Set.of()));
+        boolean areMissing(String set, long thread) {
+            Set<?> last = found.getOrDefault(set, Map.of()).get(thread);
+            return last == null || !last.containsAll(added.getOrDefault(set, Set.of()));
         }
     }
 
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> {
-            boolean directory = isDirectory(keyed.key());
+            String set = keyed.key();
             if (f.equals("read")) {
-                return new Send(EtcdKeys.get(keyed.key(), plan.reads()), reply -> read(keyed, directory, reply));
+                return EtcdCall.get(set, plan.reads())
+                        .reading(keyed, isDirectory(set) ? EtcdAnswer::children : EtcdAnswer::elements, List.of());
             }
-            return directory
-                    ? new Send(create(keyed), reply -> EtcdKeys.written(keyed, reply))
-                    : ReadModifyWrite.begin(keyed, set -> ReadModifyWrite.appended(set, String.valueOf(keyed.value())));
+            if (!isDirectory(set)) {
+                return EtcdCall.append(keyed);
+            }
+            boolean isInRecovery = keyed.value() instanceof Long element && element < 0;
+            String form = "value=" + keyed.value();
+            return (isInRecovery ? EtcdCall.put(set + "/" + keyed.value(), form) : EtcdCall.post(set, form))
+                    .writing(keyed);
         });
-    }
-
-    private static Call create(KeyedValue keyed) {
-        boolean isInRecovery = keyed.value() instanceof Long element && element < 0;
-        String form = "value=" + keyed.value();
-        return isInRecovery ? EtcdKeys.put(keyed.key() + "/" + keyed.value(), form) : EtcdKeys.post(keyed.key(), form);
-    }
-
-    private static Result read(KeyedValue keyed, boolean directory, Reply reply) {
-        return EtcdKeys.read(
-                keyed, reply, node -> directory ? EtcdKeys.children(node) : EtcdKeys.elements(node), List.of());
     }
 }

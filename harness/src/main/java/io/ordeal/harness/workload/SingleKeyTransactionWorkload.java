@@ -2,21 +2,19 @@ package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.Draw;
+import io.ordeal.harness.generate.Elements;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Mix;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Repeat;
-import io.ordeal.harness.generate.Reserve;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
-import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.TransactionStep;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Transactions over lists, in the form of Jepsen's list-append, so that Elle can judge the same history. Each is on a single key: it
@@ -40,53 +38,28 @@ public final class SingleKeyTransactionWorkload extends NamedWorkload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        Generator reads = new Ops(false, plan.keys(), 1);
-        return new Reserve(50, reads, new Mix(List.of(new Ops(true, plan.keys(), 1), reads)));
+        Draw reads = random -> new Repeat(ListAppend.F, List.of(ListAppend.read(anyKey(plan, random))));
+        Generator appends = new Elements(element -> random -> readAndAppend(anyKey(plan, random), element));
+        return halfOnlyReading(reads, Mix.of(1, appends, 1, reads));
     }
 
     /** Every client reads every list and appends to it. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(IntStream.range(0, plan.keys())
-                .mapToObj(list -> List.<Generator>of(new Attempts(key(list), 0)))
-                .toList());
+        return RecoveryRequest.onEveryKey(
+                keys(plan),
+                (list, thread) -> RecoveryRequest.untilOk(new Attempts(list, RecoveryRequest.element(thread))));
     }
 
-    private static String key(int list) {
-        return "txn-" + list;
-    }
-
-    /** @param next an element that has not been appended to any list */
-    private record Ops(boolean appends, int lists, long next) implements Generator {
-
-        @Override
-        public Next next(Context context) {
-            var random = context.random();
-            String key = key(random.nextInt(lists));
-            List<?> steps = appends ? readAndAppend(key, next) : List.of(ListAppend.read(key));
-            return Repeat.onFreeProcess(context, random.nextInt(), ListAppend.F, steps, this);
-        }
-
-        @Override
-        public Generator update(Context context, Event event) {
-            boolean taken = event instanceof Invocation
-                    && TransactionStep.allOf(event.value()).size() > 1;
-            return appends && taken ? new Ops(true, lists, next + 1) : this;
-        }
-    }
-
-    private static List<?> readAndAppend(String key, long element) {
-        return List.of(ListAppend.read(key), ListAppend.append(key, element));
+    private static Repeat readAndAppend(String key, long element) {
+        return new Repeat(ListAppend.F, List.of(ListAppend.read(key), ListAppend.append(key, element)));
     }
     /** Appends to one list, with another element for each attempt: the last one may have taken effect without an answer. */
-    private record Attempts(String key, long number) implements Generator {
-
+    private record Attempts(String key, long element) implements Generator {
         @Override
         public Next next(Context context) {
-            int thread = context.among().first();
-            long element = RecoveryRequest.element(thread) - number * context.threads();
-            return Repeat.onFreeProcess(
-                    context, 0, ListAppend.F, readAndAppend(key, element), new Attempts(key, number + 1));
+            return readAndAppend(key, element)
+                    .onFreeProcess(context, 0, new Attempts(key, element - context.threads()));
         }
     }
 
@@ -95,9 +68,9 @@ public final class SingleKeyTransactionWorkload extends NamedWorkload {
         return op -> {
             Object steps = Objects.requireNonNull(op.value());
             String key = String.valueOf(TransactionStep.allOf(steps).getFirst().key());
-            return ReadModifyWrite.begin(key, plan.reads(), steps, list -> {
-                var executed = EtcdTransactions.execute(steps, _ -> list.orElse(""));
-                return new ReadModifyWrite.Change(
+            return EtcdCall.readModifyWrite(key, plan.reads(), steps, list -> {
+                var executed = EtcdTransactions.execute(op, _ -> list.orElse(""));
+                return new EtcdCall.Change(
                         Optional.ofNullable(executed.written().get(key)), executed.completed());
             });
         };

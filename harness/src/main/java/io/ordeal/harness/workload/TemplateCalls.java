@@ -1,6 +1,9 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.client.HttpCalls;
+import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.HttpCalls.Step;
+import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.definition.AnswerPattern;
 import io.ordeal.harness.definition.OperationRequest;
@@ -64,7 +67,7 @@ public record TemplateCalls(Requests store, Workload workload) implements HttpCa
             return switch (reply) {
                 case Answered answer
                 when AnswerPattern.any(store.notLeader(), answer) || AnswerPattern.any(request.refused(), answer) ->
-                    keyed.fail(EtcdKeys.excerpt(answer));
+                    keyed.fail(HttpClient.excerpt(answer));
                 case Answered answer
                 when mayBeCut(answer) && (operation.answer() != Answer.NONE || request.readsBodies()) ->
                     unclear("an empty answer without Content-Length, which may be the beginning of one");
@@ -77,8 +80,8 @@ public record TemplateCalls(Requests store, Workload workload) implements HttpCa
                             ? keyed.ok()
                             : request.rows(operation, answer.body())
                                     .map(rows -> completed(rows, answer))
-                                    .orElseGet(() -> unclear("there is no value in " + EtcdKeys.excerpt(answer)));
-                case Answered answer -> unclear(EtcdKeys.excerpt(answer));
+                                    .orElseGet(() -> unclear("there is no value in " + HttpClient.excerpt(answer)));
+                case Answered answer -> unclear(HttpClient.excerpt(answer));
                 case Refused(String why) -> keyed.fail(why);
                 case Lost(String why) -> unclear(why);
             };
@@ -103,7 +106,7 @@ public record TemplateCalls(Requests store, Workload workload) implements HttpCa
             return operation
                     .found(keyed.key(), rows)
                     .map(found -> keyed.ok(found.value()))
-                    .orElseGet(() -> unclear("there is no value in " + EtcdKeys.excerpt(answer)));
+                    .orElseGet(() -> unclear("there is no value in " + HttpClient.excerpt(answer)));
         }
     }
 }

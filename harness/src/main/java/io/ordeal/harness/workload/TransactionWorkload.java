@@ -8,13 +8,10 @@ import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.ListAppend;
-import io.ordeal.harness.generate.ListAppend.Shape;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.Repeat;
-import io.ordeal.harness.generate.Stagger;
-import io.ordeal.harness.generate.UntilOk;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.checker.Checkers.Options;
@@ -51,9 +48,6 @@ public final class TransactionWorkload extends NamedWorkload {
 
     /** More than all elements before. */
     private static final long FIRST_IN_RECOVERY = 1_000_000_000;
-
-    /** Pause between two attempts of a client in the recovery. */
-    private static final Duration RETRY = Duration.ofMillis(100);
 
     /** How long a replica may take to catch up. What it does not show then counts as lost. */
     private static final Duration SETTLING = Duration.ofSeconds(3);
@@ -94,7 +88,7 @@ public final class TransactionWorkload extends NamedWorkload {
 
     @Override
     public Generator operations(TestPlan plan) {
-        return new ListAppend(Shape.of(keyPrefix(), plan.keys()));
+        return new ListAppend(keyPrefix(), plan.keys());
     }
 
     /**
@@ -105,8 +99,7 @@ public final class TransactionWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        return new AfterFaults(
-                plan.recoveryLimit().dividedBy(3), new Lists(new ListAppend(Shape.of(keyPrefix(), plan.keys()))));
+        return new AfterFaults(plan.recoveryLimit().dividedBy(3), new Lists(new ListAppend(keyPrefix(), plan.keys())));
     }
 
     /** The lists of one run, and what clients know of them. */
@@ -156,7 +149,7 @@ public final class TransactionWorkload extends NamedWorkload {
         /** Returns the lists of which a transaction has not read all that was acknowledged. */
         Set<String> incomplete(@Nullable Object steps) {
             return TransactionStep.allOf(steps).stream()
-                    .filter(step -> "r".equals(step.f()))
+                    .filter(ListAppend::isRead)
                     .filter(read -> !new LinkedHashSet<>(read.value() instanceof List<?> list ? list : List.of())
                             .containsAll(acknowledged.getOrDefault(String.valueOf(read.key()), Set.of())))
                     .map(read -> String.valueOf(read.key()))
@@ -182,7 +175,7 @@ public final class TransactionWorkload extends NamedWorkload {
             List<String> last = known.last.keys();
             return Phases.of(
                             new EachThread(Phases.of(
-                                    new UntilOk(new Stagger(RETRY, new Recovery(known, FIRST_IN_RECOVERY, last))),
+                                    RecoveryRequest.untilOk(new Served(known, FIRST_IN_RECOVERY, last)),
                                     new LastReads(known, last, Optional.empty()),
                                     new LastReads(known, known.replaced(), Optional.of(limit)))),
                             new EachThread(new LastReads(known, known.incomplete, Optional.empty())))
@@ -212,7 +205,7 @@ public final class TransactionWorkload extends NamedWorkload {
 
         @Override
         public Next next(Context context) {
-            int first = shared.isPresent() ? context.among().first() : 0;
+            int first = shared.isPresent() ? context.among().getFirst() : 0;
             int step = shared.isPresent() ? context.threads() : 1;
             List<String> some = IntStream.range(from, from + MOST)
                     .map(i -> first + i * step)
@@ -251,7 +244,14 @@ public final class TransactionWorkload extends NamedWorkload {
             }
             return done
                     ? new LastReads(known, lists, shared, from + MOST, element, until, 0)
-                    : new LastReads(known, lists, shared, from, element, until, context.now() + RETRY.toNanos());
+                    : new LastReads(
+                            known,
+                            lists,
+                            shared,
+                            from,
+                            element,
+                            until,
+                            context.now() + RecoveryRequest.RETRY.toNanos());
         }
     }
 
@@ -266,24 +266,24 @@ public final class TransactionWorkload extends NamedWorkload {
     }
 
     /** @param element that no earlier attempt has tried to append, since any of them may have taken place */
-    private record Recovery(Lists known, long element, List<String> last) implements Generator {
+    private record Served(Lists known, long element, List<String> last) implements Generator {
 
         @Override
         public Next next(Context context) {
             known.recovering = Math.min(known.recovering, context.now());
-            int thread = context.among().first();
-            String own = known.last.shape().prefix() + "-" + thread;
+            int thread = context.among().getFirst();
+            String own = known.last.prefix() + "-" + thread;
             var lists = new ArrayList<>(List.of(own));
             for (int list = thread; list < last.size(); list += context.threads()) {
                 lists.add(last.get(list));
             }
-            return Repeat.onFreeProcess(context, 0, ListAppend.F, readAndAppend(own, lists, element), this);
+            return new Repeat(ListAppend.F, readAndAppend(own, lists, element)).onFreeProcess(context, 0, this);
         }
 
         @Override
         public Generator update(Context context, Event event) {
             known.acknowledge(event);
-            return event instanceof Invocation ? new Recovery(known, element + 1, last) : this;
+            return event instanceof Invocation ? new Served(known, element + 1, last) : this;
         }
     }
 

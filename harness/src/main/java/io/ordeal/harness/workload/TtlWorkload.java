@@ -3,22 +3,17 @@ package io.ordeal.harness.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
-import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.definition.EtcdApi;
 import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
+import io.ordeal.harness.generate.Parts;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.Reads;
-import io.ordeal.harness.workload.EtcdKeys.Answer;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Absent;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Found;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Invocation;
-import io.ordeal.nemesis.cluster.Wire.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,18 +53,18 @@ public final class TtlWorkload extends NamedWorkload {
     @Override
     public Generator recovery(TestPlan plan) {
         return RecoveryRequest.dividingKeys(
-                this,
-                plan,
+                keys(plan),
+                plan.concurrency(),
                 (key, element, _) -> new KeyedValue(key, List.of(element, 1L)).repeat("set"),
                 (key, element, set) -> EtcdApi.isV3(plan)
                         ? new KeyedValue(key, null).repeat("read")
-                        : new KeyedValue(
-                                        key,
-                                        Arrays.asList(
-                                                element, KeyedValue.of(set).value()))
-                                .repeat("watch"),
+                        : watch(element, KeyedValue.of(set)),
                 (key, _, _) -> new KeyedValue(key, null).repeat("read"),
                 (key, element, _) -> new KeyedValue(key, element).repeat("gone"));
+    }
+
+    private static Repeat watch(long element, KeyedValue set) {
+        return set.with(Arrays.asList(element, set.value())).repeat("watch");
     }
 
     /**
@@ -115,22 +110,18 @@ public final class TtlWorkload extends NamedWorkload {
         }
 
         private Next emit(Context context, int draw, String f, KeyedValue value, Ops rest) {
-            return Repeat.onFreeProcess(
-                    context, draw, f, value.pair(), context.free().isEmpty() ? this : rest);
+            return value.repeat(f).onFreeProcess(context, draw, context.free().isEmpty() ? this : rest);
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            if (!(event instanceof Invocation) || !event.f().equals("set")) {
-                return this;
-            }
-            var set = KeyedValue.of(event.value());
-            if (!leased) {
-                return new Ops(keys, unused, List.of(new Latest(set, 0)), false);
-            }
-            var several = new ArrayList<>(latest.subList(Math.max(0, latest.size() - MOST), latest.size()));
-            several.add(new Latest(set, event.time() + (Long) set.parts().getLast() * SECOND * 2 / 3));
-            return new Ops(keys, unused, several, true);
+        public Generator after(Event event) {
+            return KeyedValue.invoked(event, "set")
+                    .map(set -> {
+                        long from = leased ? event.time() + (Long) set.parts().getLast() * SECOND * 2 / 3 : 0;
+                        return new Ops(
+                                keys, unused, Parts.latest(latest, leased ? MOST : 0, new Latest(set, from)), leased);
+                    })
+                    .orElse(this);
         }
     }
 
@@ -140,79 +131,64 @@ public final class TtlWorkload extends NamedWorkload {
             case "set" -> put(keyed, "value=" + keyed.parts().getFirst());
             case "refresh" -> put(keyed, "prevExist=true&refresh=true");
             case "gone" ->
-                new Send(EtcdKeys.get(keyed.key() + "/" + keyed.value(), Reads.QUORUM), reply -> absent(keyed, reply));
-            case "watch" -> watch(keyed, (Long) keyed.parts().getLast());
-            case "read" -> new Send(EtcdKeys.get(keyed.key(), plan.reads()), reply -> elements(keyed, reply));
-            case "peek" -> new Send(EtcdKeys.get(keyed.key(), Reads.LOCAL), reply -> elements(keyed, reply));
+                EtcdCall.get(keyed.key() + "/" + keyed.value(), Reads.QUORUM).then(answer -> absent(keyed, answer));
+            case "watch" -> expiry(keyed, (Long) keyed.parts().getLast());
+            case "read" -> EtcdCall.get(keyed.key(), plan.reads()).then(answer -> elements(keyed, answer));
+            case "peek" -> EtcdCall.get(keyed.key(), Reads.LOCAL).then(answer -> elements(keyed, answer));
             default -> throw new IllegalArgumentException("not an operation on keys with a TTL: " + f);
         });
     }
 
     /** Sets or refreshes an element, with the seconds in {@code [element seconds]}. */
     private static Send put(KeyedValue keyed, String form) {
-        return new Send(
-                EtcdKeys.put(
-                        keyed.key() + "/" + keyed.parts().getFirst(),
-                        form + "&ttl=" + keyed.parts().getLast()),
-                reply -> EtcdKeys.written(keyed, reply, EtcdKeys::modified));
+        return EtcdCall.put(element(keyed), form + "&ttl=" + keyed.parts().getLast())
+                .then(answer -> answer.written(keyed, EtcdAnswer::modified));
+    }
+
+    private static String element(KeyedValue keyed) {
+        return keyed.key() + "/" + keyed.parts().getFirst();
     }
 
     /**
      * A clock that was wrong when the key was created can give it some seconds more. If the store says so, there is no need to wait:
      * the result has no index then.
      */
-    private static Result absent(KeyedValue keyed, Reply reply) {
-        OptionalLong index = EtcdKeys.index(reply);
-        return switch (EtcdKeys.answer(reply)) {
-            case Absent _ when index.isPresent() -> keyed.ok(index.getAsLong());
-            case Found(var node) when node.path("ttl").asLong() > 1 -> keyed.ok(null);
-            case Answer other -> keyed.fail("not known to be gone: " + other);
-        };
-    }
-
-    /** Waits for the next event after {@code index}. */
-    private static Send watch(KeyedValue keyed, long index) {
-        return new Send(
-                EtcdKeys.watch(keyed.key() + "/" + keyed.parts().getFirst(), index + 1),
-                reply -> expired(keyed, reply));
+    private static Result absent(KeyedValue keyed, EtcdAnswer answer) {
+        if (answer.isAbsent() && answer.index().isPresent()) {
+            return keyed.ok(answer.index().getAsLong());
+        }
+        return answer.isFound() && answer.node().path("ttl").asLong() > 1
+                ? keyed.ok(null)
+                : keyed.fail("not known to be gone: " + answer);
     }
 
     /**
-     * The event has the index at which the key was removed; the result has none if the store no longer has the event. An earlier attempt to set the key may take effect
-     * before that.
+     * Waits for the events after {@code index}, since an earlier attempt to set the key may take effect before it is removed. The result has the index of the removal; none
+     * if the store no longer has the event.
      */
-    private static Step expired(KeyedValue keyed, Reply reply) {
-        return switch (EtcdKeys.answer(reply)) {
-            case Found(var node) when node.path("value").isMissingNode() -> keyed.ok(EtcdKeys.modified(node));
-            case Found(var node) -> watch(keyed, EtcdKeys.modified(node));
-            case Answer _ when EtcdKeys.isCleared(reply) -> keyed.ok(null);
-            case Answer other -> keyed.fail("not known to be gone: " + other);
-        };
+    private static Send expiry(KeyedValue keyed, long index) {
+        return EtcdCall.get(element(keyed), Reads.LOCAL, "wait=true&waitIndex=" + (index + 1))
+                .then(event -> {
+                    if (!event.isFound()) {
+                        return event.isCleared() ? keyed.ok(null) : keyed.fail("not known to be gone: " + event);
+                    }
+                    long changed = EtcdAnswer.modified(event.node());
+                    return event.node().has("value") ? expiry(keyed, changed) : keyed.ok(changed);
+                });
     }
 
-    /** A directory that does not exist has no elements. */
-    private static Result elements(KeyedValue keyed, Reply reply) {
-        OptionalLong index = EtcdKeys.index(reply);
-        Answer answer = EtcdKeys.answer(reply);
-        if (index.isEmpty()) {
-            return keyed.fail("no answer with X-Etcd-Index: " + answer);
+    /** Completes with {@code [index [[element index ttl] ...]]}. A directory that does not exist has no elements. The API v2 leaves out a TTL of 0; v3 does not tell it. */
+    private static Result elements(KeyedValue keyed, EtcdAnswer answer) {
+        OptionalLong index = answer.index();
+        if (index.isEmpty() || !(answer.isFound() || answer.isAbsent())) {
+            return keyed.fail((index.isEmpty() ? "no answer with X-Etcd-Index: " : "") + answer);
         }
-        return switch (answer) {
-            case Found(var node) -> listed(keyed, index.getAsLong(), node);
-            case Absent _ -> keyed.ok(List.of(index.getAsLong(), List.of()));
-            case Answer other -> keyed.fail(String.valueOf(other));
-        };
-    }
-
-    /** Returns {@code [index [[element index ttl] ...]]}. The API v2 leaves out a TTL of 0; v3 does not tell it. */
-    private static Result listed(KeyedValue keyed, long index, JsonNode directory) {
         var elements = new ArrayList<List<@Nullable Object>>();
-        directory
-                .path("nodes")
-                .forEach(node -> elements.add(Arrays.<@Nullable Object>asList(
-                        EtcdKeys.number(node.path("value").asText()),
-                        node.path("createdIndex").asLong(),
-                        node.path("ttl").isNull() ? null : node.path("ttl").asLong())));
-        return keyed.ok(List.of(index, elements));
+        for (JsonNode node : answer.node().path("nodes")) {
+            Long ttl = node.path("ttl").isNull() ? null : node.path("ttl").asLong();
+            elements.add(Arrays.asList(
+                    EtcdAnswer.value(node), node.path("createdIndex").asLong(), ttl));
+        }
+        return keyed.ok(List.of(index.getAsLong(), elements));
     }
 }

@@ -2,16 +2,14 @@ package io.ordeal.harness.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
-import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.StoredValue;
 import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Mix;
-import io.ordeal.harness.generate.Reserve;
+import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Uses the store as a source of identifiers. Sources with an even number are keys, whose index after a write is the identifier;
@@ -31,45 +29,31 @@ public final class UniqueIdsWorkload extends NamedWorkload {
                 Checkers.named("increasing-ids"));
     }
 
-    /** Half of the clients only read, so that writes that time out do not keep them from reading at an isolated node. */
     @Override
     public Generator operations(TestPlan plan) {
-        int sources = plan.keys();
-        Generator reads = Draw.of("read", random -> key(random.nextInt((sources + 1) / 2) * 2));
-        Generator generates = Draw.of("generate", random -> key(random.nextInt(sources)));
-        return new Reserve(50, reads, new Mix(List.of(generates, reads)));
+        Draw reads =
+                random -> new KeyedValue(keyPrefix() + random.nextInt((plan.keys() + 1) / 2) * 2, null).repeat("read");
+        return halfOnlyReading(reads, Mix.of(1, onAnyKey(plan, "generate", null), 1, reads));
     }
 
     /** Every client gets an identifier from every source, and reads the last ones. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.byEveryClient(IntStream.range(0, plan.keys())
-                .boxed()
-                .flatMap(source -> {
-                    var generate = new RecoveryRequest("generate", keyPrefix() + source);
-                    return isDirectory(generate.key())
-                            ? Stream.of(generate)
-                            : Stream.of(generate, new RecoveryRequest("read", generate.key()));
-                }));
-    }
-
-    private Object key(int source) {
-        return new KeyedValue(keyPrefix() + source, null).pair();
+        return RecoveryRequest.onEveryKey(
+                keys(plan),
+                RecoveryRequest.of("generate", _ -> null),
+                (source, thread) -> isDirectory(source) ? Phases.of() : RecoveryRequest.READ.on(source, thread));
     }
 
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> {
+            String source = keyed.key();
             if (f.equals("read")) {
-                return new Send(
-                        EtcdKeys.get(keyed.key(), plan.reads()),
-                        reply -> EtcdKeys.read(keyed, reply, node -> identifier(keyed.key(), node), 0L));
+                return EtcdCall.get(source, plan.reads()).reading(keyed, node -> identifier(source, node), 0L);
             }
-            return new Send(
-                    isDirectory(keyed.key())
-                            ? EtcdKeys.post(keyed.key(), "value=1")
-                            : EtcdKeys.put(keyed.key(), "value=1"),
-                    reply -> EtcdKeys.written(keyed, reply, node -> identifier(keyed.key(), node)));
+            EtcdCall write = isDirectory(source) ? EtcdCall.post(source, "value=1") : EtcdCall.put(source, "value=1");
+            return write.then(answer -> answer.written(keyed, node -> identifier(source, node)));
         });
     }
 
@@ -77,7 +61,7 @@ public final class UniqueIdsWorkload extends NamedWorkload {
     private long identifier(String source, JsonNode node) {
         String name = node.path("key").asText().replaceFirst(".*/0*", "");
         return !isDirectory(source)
-                ? node.path("modifiedIndex").asLong()
-                : EtcdKeys.number(name) instanceof Long number ? number : 0;
+                ? EtcdAnswer.modified(node)
+                : StoredValue.parse(name) instanceof Long number ? number : 0;
     }
 }

@@ -7,10 +7,9 @@ import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
+import io.ordeal.harness.generate.Parts;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.workload.EtcdKeys.Answer;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Absent;
-import io.ordeal.harness.workload.EtcdKeys.Answer.Found;
+import io.ordeal.harness.plan.TestPlan.Reads;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
@@ -22,9 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes keys, and watches them by long polls and streams. Keys with an even number are watched themselves; those with an odd number are
@@ -72,15 +69,11 @@ public final class WatchWorkload extends NamedWorkload {
     @Override
     public Generator recovery(TestPlan plan) {
         return RecoveryRequest.dividingKeys(
-                this,
-                plan,
+                keys(plan),
+                plan.concurrency(),
                 (key, value, _) -> new KeyedValue(key, value).repeat("write"),
                 (key, _, written) ->
-                        new KeyedValue(key, pair(KeyedValue.of(written).value()).getFirst()).repeat("watch"));
-    }
-
-    private static List<?> pair(@Nullable Object value) {
-        return (List<?>) Objects.requireNonNull(value);
+                        new KeyedValue(key, KeyedValue.of(written).parts().getFirst()).repeat("watch"));
     }
 
     /**
@@ -105,8 +98,7 @@ public final class WatchWorkload extends NamedWorkload {
             return switch (result) {
                 case Long index -> new Watcher(index + 1, -1);
                 case List<?> events
-                when !events.isEmpty() ->
-                    new Watcher((Long) pair(events.getLast()).getFirst() + 1, -1);
+                when !events.isEmpty() -> new Watcher((Long) ((List<?>) events.getLast()).getFirst() + 1, -1);
                 case null, default -> NEW;
             };
         }
@@ -119,18 +111,13 @@ public final class WatchWorkload extends NamedWorkload {
     private record Ops(int keys, long unwritten, List<Watcher> watchers, List<KeyedValue> written)
             implements Generator {
 
-        Ops {
-            watchers = List.copyOf(watchers);
-            written = List.copyOf(written);
-        }
-
         @Override
         public Next next(Context context) {
             if (context.free().isEmpty()) {
                 return new Next.Pending(this);
             }
             SplittableRandom random = context.random();
-            long process = context.free().get(random.nextInt(context.free().size()));
+            long process = context.anyFree(random);
             int number = random.nextInt(watchers.size());
             Watcher watcher = watchers.get(number);
             long busy = watchers.stream().filter(each -> !each.isIdle()).count();
@@ -158,76 +145,62 @@ public final class WatchWorkload extends NamedWorkload {
         }
 
         private Ops with(int number, Watcher changed) {
-            var all = new ArrayList<>(watchers);
-            all.set(number, changed);
-            return new Ops(keys, unwritten, all, written);
+            return new Ops(keys, unwritten, Parts.with(watchers, number, changed), written);
         }
 
         private Ops with(KeyedValue write) {
-            var latest = new ArrayList<>(written.subList(Math.max(0, written.size() - LATEST), written.size()));
-            latest.add(new KeyedValue(write.key(), pair(write.value()).getFirst()));
-            return new Ops(keys, unwritten, watchers, latest);
+            return new Ops(
+                    keys,
+                    unwritten,
+                    watchers,
+                    Parts.latest(written, LATEST, write.with(write.parts().getFirst())));
         }
 
         @Override
-        public Generator update(Context context, Event event) {
-            if (event instanceof Completion completion && completion.f().equals("write")) {
-                return completion.outcome() == Outcome.OK ? with(KeyedValue.of(completion.value())) : this;
-            }
-            if (event instanceof Completion completion) {
+        public Generator after(Event event) {
+            if (event instanceof Completion completion && !completion.f().equals("write")) {
                 for (int number = 0; number < watchers.size(); number++) {
                     if (watchers.get(number).process() == completion.process()) {
                         return with(number, watchers.get(number).after(completion));
                     }
                 }
             }
-            return this;
+            return KeyedValue.succeeded(event, "write").map(this::with).orElse(this);
         }
     }
 
     @Override
     public HttpCalls calls(TestPlan plan) {
-        return keyed((f, keyed) -> {
-            boolean directory = isDirectory(keyed.key());
-            return switch (f) {
-                case "write" -> {
-                    long value = (Long) Objects.requireNonNull(keyed.value());
-                    String key = directory ? keyed.key() + "/" + Math.floorMod(value, CHILDREN) : keyed.key();
-                    yield new Send(EtcdKeys.put(key, "value=" + value), reply -> written(keyed, reply));
-                }
-                case "read" -> new Send(EtcdKeys.get(keyed.key(), plan.reads()), reply -> index(keyed, reply));
-                case "watch" -> new Send(watch(keyed, directory), reply -> changes(keyed, reply));
-                default -> throw new IllegalArgumentException("not an operation of watchers: " + f);
-            };
+        return keyed((f, keyed) -> switch (f) {
+            case "write" -> {
+                long value = (Long) Objects.requireNonNull(keyed.value());
+                String key = keyed.key() + (isDirectory(keyed.key()) ? "/" + Math.floorMod(value, CHILDREN) : "");
+                yield EtcdCall.put(key, "value=" + value).then(put -> put.written(keyed, value, WatchWorkload::event));
+            }
+            case "read" -> EtcdCall.get(keyed.key(), plan.reads()).then(answer -> index(keyed, answer));
+            case "watch" -> new Send(watch(keyed), reply -> changes(keyed, reply));
+            default -> throw new IllegalArgumentException("not an operation of watchers: " + f);
         });
     }
 
     /** Returns a long poll for the next change, or a stream of several for {@code [index number]}. */
-    private static Call watch(KeyedValue keyed, boolean directory) {
-        Object from = keyed.value() instanceof List<?> several ? several.getFirst() : keyed.value();
-        String target = EtcdKeys.get(keyed.key(), TestPlan.Reads.LOCAL).target() + "?wait=true"
-                + (directory ? "&recursive=true" : "") + "&waitIndex=" + from;
+    private Call watch(KeyedValue keyed) {
+        String query = "wait=true" + (isDirectory(keyed.key()) ? "&recursive=true" : "") + "&waitIndex=";
         return keyed.value() instanceof List<?> several && several.getLast() instanceof Long events
-                ? new Call("GET", target + "&stream=true", "").untilLine(events.intValue())
-                : new Call("GET", target, "");
-    }
-
-    private static Result written(KeyedValue keyed, Reply reply) {
-        return EtcdKeys.answer(reply) instanceof Found(var node)
-                        && !String.valueOf(keyed.value())
-                                .equals(node.path("value").textValue())
-                ? keyed.info("the answer has another value: " + node.path("value"))
-                : EtcdKeys.written(keyed, reply, WatchWorkload::event);
+                ? EtcdCall.get(keyed.key(), Reads.LOCAL, query + several.getFirst() + "&stream=true")
+                        .call()
+                        .untilLine(events.intValue())
+                : EtcdCall.get(keyed.key(), Reads.LOCAL, query + keyed.value()).call();
     }
 
     /** A read gives the index of the store, whether there is such a key or not. */
-    private static Result index(KeyedValue keyed, Reply reply) {
-        Answer answer = EtcdKeys.answer(reply);
-        if (answer instanceof Found || answer instanceof Absent) {
-            OptionalLong index = EtcdKeys.index(reply);
-            return index.isPresent() ? keyed.ok(index.getAsLong()) : keyed.fail("the answer has no X-Etcd-Index");
+    private static Result index(KeyedValue keyed, EtcdAnswer answer) {
+        if (!answer.isFound() && !answer.isAbsent()) {
+            return keyed.fail(answer.toString());
         }
-        return keyed.fail(String.valueOf(answer));
+        return answer.index().isPresent()
+                ? keyed.ok(answer.index().getAsLong())
+                : keyed.fail("the answer has no X-Etcd-Index");
     }
 
     /** If the store no longer has the changes from an index on, a watch ends without one, and the watcher begins anew. */
@@ -237,23 +210,20 @@ public final class WatchWorkload extends NamedWorkload {
         }
         var events = new ArrayList<List<Object>>();
         for (String line : body.split("\n", -1)) {
-            var event = new Answered(status, headers, line);
-            Answer answer = EtcdKeys.answer(event);
-            if (EtcdKeys.isCleared(event)) {
+            var answer = EtcdAnswer.of(new Answered(status, headers, line));
+            if (answer.isCleared()) {
                 return keyed.ok(events);
-            } else if (answer instanceof Found(var node)) {
-                events.add(event(node));
+            } else if (answer.isFound()) {
+                events.add(event(answer.node()));
             } else if (!line.isEmpty()) {
-                return keyed.fail(String.valueOf(answer));
+                return keyed.fail(answer.toString());
             }
         }
         return events.isEmpty() ? keyed.fail("the node ended the watch: HTTP " + status) : keyed.ok(events);
     }
 
-    /** Returns {@code [index value]}. Text that no client wrote stays text, so that the checker reports it. */
+    /** Returns {@code [index value]}. */
     private static List<Object> event(JsonNode node) {
-        return List.of(
-                node.path("modifiedIndex").asLong(),
-                EtcdKeys.number(node.path("value").asText()));
+        return List.of(EtcdAnswer.modified(node), EtcdAnswer.value(node));
     }
 }

@@ -82,7 +82,7 @@ public final class Workloads {
                 .distinct()
                 .map(Workloads::one)
                 .toList();
-        return parts.size() == 1 ? parts.getFirst() : new MixedWorkload(parts);
+        return MixedWorkload.of(parts);
     }
 
     /**

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ordeal.harness.generate.ListAppend.Shape;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Invocation;
 import java.util.List;
@@ -17,17 +16,17 @@ import org.junit.jupiter.api.Test;
 
 class ListAppendTest {
 
-    private static final Shape SHAPE = Shape.of("t", 3);
+    private static final ListAppend TRANSACTIONS = new ListAppend("t", 3);
 
     @Test
     void noElementIsAppendedTwice() {
-        List<Event> history = perfect(10, new Limit(2000, new ListAppend(SHAPE)));
+        List<Event> history = perfect(10, new Limit(2000, TRANSACTIONS));
         assertThat(steps(history, "append")).hasSizeGreaterThan(1000).doesNotHaveDuplicates();
     }
 
     @Test
     void longListsAreReplaced() {
-        Map<Object, Long> lengths = steps(perfect(10, new Limit(2000, new ListAppend(SHAPE))), "append")
+        Map<Object, Long> lengths = steps(perfect(10, new Limit(2000, TRANSACTIONS)), "append")
                 .collect(groupingBy(step -> Objects.requireNonNull(step.get(1)), counting()));
         assertThat(lengths).hasSizeGreaterThan(50);
         // Transactions that were under way when a list became long may still append to it.
@@ -37,7 +36,7 @@ class ListAppendTest {
     /** A list is new for a short time, in which stores have had bugs of their own. */
     @Test
     void mostListsAreShort() {
-        Map<Object, Long> lengths = steps(perfect(1, new Limit(2000, new ListAppend(SHAPE))), "append")
+        Map<Object, Long> lengths = steps(perfect(1, new Limit(2000, TRANSACTIONS)), "append")
                 .collect(groupingBy(step -> Objects.requireNonNull(step.get(1)), counting()));
         assertThat(lengths.values().stream().filter(length -> length < 8)).hasSizeGreaterThan(lengths.size() / 2);
         assertThat(lengths.values()).anyMatch(length -> length >= 32);
@@ -45,30 +44,19 @@ class ListAppendTest {
 
     @Test
     void listsOutliveAnOutage() {
-        assertThat(steps(failing(10, new Limit(500, new ListAppend(SHAPE))), "append")
+        assertThat(steps(failing(10, new Limit(500, TRANSACTIONS)), "append")
                         .map(step -> (Object) step.get(1))
                         .distinct())
                 .containsExactlyInAnyOrder("t0", "t1", "t2");
     }
 
     @Test
-    void readersFollowTheOthersToFreshLists() {
-        var mixed = new Reserve(50, new ListAppend(SHAPE.reading()), new ListAppend(SHAPE));
+    void severalFollowEachOtherToFreshLists() {
+        var mixed = new Reserve(50, TRANSACTIONS, TRANSACTIONS);
         List<Event> history = perfect(10, new Limit(2000, mixed));
         Stream<List<?>> last = steps(history.subList(history.size() - 100, history.size()), "r");
         assertThat(last.map(step -> (Object) step.get(1))).doesNotContain("t0", "t1", "t2");
         assertThat(steps(history, "append")).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void transactionMayStayOnOneList() {
-        List<Event> history = perfect(10, new Limit(200, new ListAppend(SHAPE.onOneList())));
-        assertThat(history)
-                .allSatisfy(event -> assertThat(((List<?>) Objects.requireNonNull(event.value()))
-                                .stream()
-                                        .map(step -> (Object) ((List<?>) step).get(1))
-                                        .distinct())
-                        .hasSize(1));
     }
 
     private static Stream<List<?>> steps(List<Event> history, String name) {

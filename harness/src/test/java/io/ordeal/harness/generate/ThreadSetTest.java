@@ -37,7 +37,7 @@ class ThreadSetTest {
             var common = new TreeSet<>(model);
             common.retainAll(other);
             assertThat(set.among(ThreadSet.of(other))).isEqualTo(ThreadSet.of(common));
-            assertThat(set.among(other::contains)).isEqualTo(ThreadSet.of(common));
+
             var left = new TreeSet<>(model);
             left.removeAll(other);
             assertThat(set.without(ThreadSet.of(other))).isEqualTo(ThreadSet.of(left));
