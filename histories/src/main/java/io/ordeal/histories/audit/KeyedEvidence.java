@@ -1,5 +1,6 @@
 package io.ordeal.histories.audit;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -15,6 +16,14 @@ public record KeyedEvidence(List<OfKey> keys) implements Evidence {
 
     /** The finding on one object. */
     public record OfKey(Object key, Finding finding) {}
+
+    @Override
+    public String violation() {
+        return invalid().stream()
+                .map(key -> key.finding().evidence().violation())
+                .min(Comparator.naturalOrder())
+                .orElse("");
+    }
 
     /** Returns the objects with a violation. */
     public List<OfKey> invalid() {

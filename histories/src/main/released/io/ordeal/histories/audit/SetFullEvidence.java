@@ -41,4 +41,16 @@ public record SetFullEvidence(
      * @param latencyMs the time between the two; empty if the history has no times
      */
     public record Stale(Object element, Moment known, Moment missing, OptionalDouble latencyMs) {}
+
+    /** Lost and stale elements are one kind: whether a later read has the element again depends on when the run ended. */
+    @Override
+    public String violation() {
+        if (!duplicated.isEmpty()) {
+            return "duplicated element";
+        }
+        if (!unexpected.isEmpty()) {
+            return "unexpected element";
+        }
+        return lost.isEmpty() && stale.isEmpty() ? "" : "missing element";
+    }
 }

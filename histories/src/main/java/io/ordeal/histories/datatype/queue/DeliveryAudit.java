@@ -6,15 +6,13 @@ import io.ordeal.histories.audit.FilteredAudit;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Span;
-import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,23 +27,11 @@ public final class DeliveryAudit implements Audit {
 
     private final boolean once;
     private final Anomalies anomalies = new Anomalies();
-    private final Map<Object, Element> elements = new LinkedHashMap<>();
+    private final QueueElements elements = new QueueElements();
     /** Of the dequeues that found the queue empty, the one that began last. */
     private @Nullable Operation empty;
 
     private long unknown;
-
-    private static final class Element {
-        /** Enqueues that may have taken effect. */
-        private int attempts;
-
-        private int deliveries;
-        private boolean received;
-        private long begun = Span.NEVER;
-        private @Nullable Operation enqueue;
-        private @Nullable Operation failed;
-        private @Nullable Operation delivery;
-    }
 
     private DeliveryAudit(boolean once) {
         this.once = once;
@@ -61,80 +47,52 @@ public final class DeliveryAudit implements Audit {
         return new FilteredAudit(new DeliveryAudit(true), true, "enqueue", "dequeue");
     }
 
-    private Element element(Object value) {
-        return elements.computeIfAbsent(value, _ -> new Element());
-    }
-
     @Override
     public void begins(Invocation invocation) {
-        if (invocation.f().equals("enqueue")) {
-            Element element = element(Values.argument(invocation));
-            element.attempts++;
-            element.begun = Math.min(element.begun, invocation.index());
-        }
+        elements.begins(invocation);
     }
 
     @Override
     public void ends(Operation operation) {
         if (operation.f().equals("enqueue")) {
-            Element element = element(Values.argument(operation.invocation()));
-            switch (operation.outcome()) {
-                case OK -> element.enqueue = operation;
-                case FAIL -> {
-                    element.attempts--;
-                    element.failed = operation;
-                }
-                case INFO -> {}
-            }
-            return;
-        }
-        Object value = Plain.comparable(operation.result());
-        switch (operation.outcome()) {
-            case OK -> {
-                if (value == null) {
-                    foundEmpty(operation);
-                } else {
-                    delivered(operation, value);
-                }
-            }
-            case INFO -> {
-                if (value == null) {
-                    unknown++;
-                } else {
-                    element(value).received = true;
-                }
-            }
-            case FAIL -> {}
+            elements.enqueueEnds(operation);
+        } else if (operation.outcome() != Outcome.FAIL) {
+            dequeueEnds(operation, Plain.comparable(operation.result()));
         }
     }
 
-    private void foundEmpty(Operation dequeue) {
-        if (empty == null || dequeue.invokedAt() > empty.invokedAt()) {
+    private void dequeueEnds(Operation dequeue, @Nullable Object value) {
+        if (value != null) {
+            QueuedElement element = elements.get(value);
+            if (dequeue.outcome() == Outcome.OK) {
+                checkDelivery(dequeue, element);
+            }
+            element.dequeueEnds(dequeue);
+        } else if (dequeue.outcome() == Outcome.INFO) {
+            unknown++;
+        } else if (empty == null || dequeue.invokedAt() > empty.invokedAt()) {
             empty = dequeue;
         }
     }
 
-    private void delivered(Operation dequeue, Object value) {
+    private void checkDelivery(Operation dequeue, QueuedElement element) {
         anomalies.count("dequeued element");
-        Element element = element(value);
-        element.received = true;
-        element.deliveries++;
+        Object value = element.value;
         if (element.begun == Span.NEVER) {
             anomalies.add(
                     "element out of nowhere",
                     "No operation had begun to enqueue %s.".formatted(Edn.text(value)),
                     dequeue,
                     "dequeued " + Edn.text(value));
-        } else if (once && element.deliveries > element.attempts && element.delivery != null) {
+        } else if (once && element.dequeues >= element.attempts && element.lastDequeue != null) {
             anomalies.add(
                     "repeated delivery",
                     "Because %s, and it was enqueued only once, no other process can get it."
-                            .formatted(Phrases.did(element.delivery, "dequeued " + Edn.text(value))),
+                            .formatted(Phrases.did(element.lastDequeue, "dequeued " + Edn.text(value))),
                     dequeue,
                     "dequeued it, too",
-                    element.delivery);
+                    element.lastDequeue);
         }
-        element.delivery = dequeue;
     }
 
     @Override
@@ -146,12 +104,14 @@ public final class DeliveryAudit implements Audit {
     public Finding finding() {
         List<Operation> lost = new ArrayList<>();
         long left = 0;
-        for (Map.Entry<Object, Element> each : elements.entrySet()) {
-            Element element = each.getValue();
-            if (element.attempts == 0 && element.failed != null && element.delivery != null) {
-                addRefused(each.getKey(), element.failed, element.delivery);
+        for (QueuedElement element : elements.all()) {
+            if (element.attempts == 0 && element.failed != null && element.lastDequeue != null) {
+                addRefused(element.value, element.failed, element.lastDequeue);
             }
-            if (element.enqueue != null && !element.received) {
+            if (element.enqueue != null
+                    && element.acknowledged > 0
+                    && element.dequeues == 0
+                    && element.perhapsRemoved == Span.NEVER) {
                 if (empty != null && element.enqueue.endedAt() < empty.invokedAt()) {
                     lost.add(element.enqueue);
                 } else {

@@ -15,7 +15,6 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class FifoAudit implements Audit {
 
-    private final Map<Object, QueuedElement> elements = new LinkedHashMap<>();
+    private final QueueElements elements = new QueueElements();
     private final List<Operation> foundEmpty = new ArrayList<>();
     private final QueueReads reads = new QueueReads();
     /** By the end of its dequeue: of the elements that had been dequeued by then, the one that was enqueued last. */
@@ -57,90 +56,50 @@ public class FifoAudit implements Audit {
 
     @Override
     public void begins(Invocation invocation) {
-        if (invocation.f().equals("enqueue")) {
-            QueuedElement element = element(Values.argument(invocation));
-            element.attempts++;
-            element.begun = Math.min(element.begun, invocation.index());
-        }
-    }
-
-    private QueuedElement element(Object value) {
-        return elements.computeIfAbsent(value, QueuedElement::new);
+        elements.begins(invocation);
     }
 
     @Override
     public void ends(Operation operation) {
         if (operation.f().equals("enqueue")) {
-            enqueueEnds(operation, element(Values.argument(operation.invocation())));
-            return;
-        }
-        if (operation.f().equals("read")) {
-            if (operation.outcome() == Outcome.OK) {
-                reads.add(operation, found(operation));
-                violated |= reads.isViolated();
-            }
-            return;
-        }
-        Object value = Plain.comparable(operation.result());
-        long begun = operation.invokedAt();
-        switch (operation.outcome()) {
-            case OK -> {
-                dequeued++;
-                if (value == null) {
-                    foundEmpty.add(operation);
-                } else {
-                    dequeueEnds(operation, element(value));
-                }
-            }
-            case INFO -> {
-                if (value == null) {
-                    anyRemoved = Math.min(anyRemoved, begun);
-                } else {
-                    QueuedElement element = element(value);
-                    element.perhapsRemoved = Math.min(element.perhapsRemoved, begun);
-                }
-            }
-            case FAIL -> {}
+            Values.checkNoResult(operation);
+            QueuedElement element = elements.enqueueEnds(operation);
+            enqueued += operation.outcome() == Outcome.OK ? 1 : 0;
+            violated |= element.dequeues > element.attempts;
+        } else if (operation.f().equals("dequeue") && operation.outcome() != Outcome.FAIL) {
+            dequeueEnds(operation);
+        } else if (operation.outcome() == Outcome.OK) {
+            reads.add(operation, found(operation));
+            violated |= reads.isViolated();
         }
     }
 
     private List<QueuedElement> found(Operation read) {
         return Values.elements(read.completion().orElseThrow()).stream()
-                .map(this::element)
+                .map(elements::get)
                 .toList();
     }
 
-    private void enqueueEnds(Operation operation, QueuedElement element) {
-        switch (operation.outcome()) {
-            case OK -> {
-                enqueued++;
-                Values.checkNoResult(operation);
-                element.other = element.enqueue;
-                element.enqueue = operation;
-            }
-            case INFO -> {
-                if (element.enqueue == null) {
-                    element.enqueue = operation;
-                } else {
-                    element.other = operation;
-                }
-            }
-            case FAIL -> {
-                element.attempts--;
-                element.failed = operation;
-                violated |= element.dequeues > element.attempts;
-            }
+    private void dequeueEnds(Operation operation) {
+        Object value = Plain.comparable(operation.result());
+        if (value != null) {
+            elements.get(value).dequeueEnds(operation);
+        }
+        if (operation.outcome() == Outcome.INFO) {
+            anyRemoved = value == null ? Math.min(anyRemoved, operation.invokedAt()) : anyRemoved;
+            return;
+        }
+        dequeued++;
+        if (value == null) {
+            foundEmpty.add(operation);
+        } else {
+            checkOrder(operation, elements.get(value));
         }
     }
 
-    private void dequeueEnds(Operation operation, QueuedElement element) {
-        element.dequeues++;
-        element.early |= element.begun == Span.NEVER;
-        if (element.dequeue == null) {
-            element.dequeue = operation;
+    private void checkOrder(Operation operation, QueuedElement element) {
+        if (element.dequeues == 1) {
             element.overtaking = overtaking(element, operation.invokedAt());
-        } else if (element.repeated == null || element.dequeues <= element.attempts + 1) {
-            element.repeated = operation;
         }
         violated |= element.early || element.dequeues > element.attempts || element.overtaking != null;
         QueuedElement last = latest.isEmpty() ? null : latest.lastEntry().getValue();
@@ -164,8 +123,8 @@ public class FifoAudit implements Audit {
     @Override
     public Finding finding() {
         var anomalies = new ArrayList<Anomaly>();
-        elements.values().forEach(element -> anomaly(element).ifPresent(anomalies::add));
-        var presence = new QueuePresence(elements.values(), this::removed);
+        elements.all().forEach(element -> anomaly(element).ifPresent(anomalies::add));
+        var presence = new QueuePresence(elements.all(), this::removed);
         foundEmpty.forEach(dequeue -> presence.during(dequeue)
                 .map(present -> present.stream().map(QueuedElement::shown).toList())
                 .ifPresent(present -> anomalies.add(new Anomaly(Kind.NOT_EMPTY, present, dequeue))));

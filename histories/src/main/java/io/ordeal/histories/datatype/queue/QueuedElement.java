@@ -7,17 +7,20 @@ import io.ordeal.histories.op.Outcome;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of an element of a first-in-first-out queue. */
+/** What is known of an element of a queue. */
 final class QueuedElement {
 
     final Object value;
     /** Index of the first invocation that enqueued it. */
     long begun = Span.NEVER;
-    /** Enqueues that may have taken effect, and successful dequeues. */
+    /** Enqueues that may have taken effect. */
     int attempts;
-
+    /** Enqueues that succeeded. */
+    int acknowledged;
+    /** Dequeues that succeeded. */
     int dequeues;
 
+    /** The last enqueue that succeeded; without one, the first that may have. */
     @Nullable
     Operation enqueue;
     /** Another enqueue that may have taken effect. */
@@ -27,8 +30,12 @@ final class QueuedElement {
     @Nullable
     Operation failed;
 
+    /** The first dequeue that succeeded. */
     @Nullable
     Operation dequeue;
+
+    @Nullable
+    Operation lastDequeue;
 
     /** The first dequeue for which there was no enqueue left. */
     @Nullable
@@ -39,10 +46,27 @@ final class QueuedElement {
     @Nullable
     QueuedElement overtaking;
 
+    /** Whether it was dequeued before an enqueue began. */
     boolean early;
 
     QueuedElement(Object value) {
         this.value = value;
+    }
+
+    /** A dequeue of it ends, which has not failed. */
+    void dequeueEnds(Operation operation) {
+        if (operation.outcome() == Outcome.INFO) {
+            perhapsRemoved = Math.min(perhapsRemoved, operation.invokedAt());
+            return;
+        }
+        dequeues++;
+        early |= begun == Span.NEVER;
+        lastDequeue = operation;
+        if (dequeue == null) {
+            dequeue = operation;
+        } else if (repeated == null || dequeues <= attempts + 1) {
+            repeated = operation;
+        }
     }
 
     /** Returns it as evidence has it. */

@@ -15,7 +15,7 @@ import io.ordeal.histories.op.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,23 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TotalQueueAudit implements Audit {
 
-    private final Map<Object, Tally> tallies = new LinkedHashMap<>();
+    private final QueueElements elements = new QueueElements();
     /** The elements that were enqueued since the last dequeue began. */
     private final List<Object> sinceLastDequeue = new ArrayList<>();
 
     private boolean everDequeued;
     private long crashedDequeues;
     private long crashedDrains;
-
-    /** The operations on one element. */
-    private static final class Tally {
-        private boolean tried;
-        private long attempts;
-        private long enqueues;
-        private long dequeues;
-        private @Nullable Span enqueue;
-        private @Nullable Span dequeue;
-    }
 
     private TotalQueueAudit() {}
 
@@ -62,20 +52,23 @@ public final class TotalQueueAudit implements Audit {
 
     @Override
     public void begins(Invocation invocation) {
+        elements.begins(invocation);
         if (!invocation.f().equals("enqueue")) {
             everDequeued = true;
             sinceLastDequeue.clear();
-        } else {
-            tally(Values.argument(invocation)).tried = true;
         }
     }
 
     @Override
     public void ends(Operation operation) {
-        if (!operation.f().equals("enqueue")) {
+        if (operation.f().equals("enqueue")) {
+            Values.checkNoResult(operation);
+            QueuedElement element = elements.enqueueEnds(operation);
+            if (operation.outcome() == Outcome.OK) {
+                sinceLastDequeue.add(element.value);
+            }
+        } else {
             dequeueEnds(operation);
-        } else if (operation.outcome() != Outcome.FAIL) {
-            enqueueEnds(operation);
         }
     }
 
@@ -84,27 +77,7 @@ public final class TotalQueueAudit implements Audit {
             crashedDequeues += operation.f().equals("dequeue") ? 1 : 0;
             crashedDrains += operation.f().equals("drain") ? 1 : 0;
         }
-        for (Object element : Values.dequeued(operation)) {
-            Tally tally = tally(element);
-            tally.dequeues++;
-            tally.dequeue = Span.of(operation);
-        }
-    }
-
-    private void enqueueEnds(Operation operation) {
-        Values.checkNoResult(operation);
-        Object element = Values.argument(operation.invocation());
-        Tally tally = tally(element);
-        tally.attempts++;
-        if (operation.outcome() == Outcome.OK) {
-            tally.enqueues++;
-            tally.enqueue = Span.of(operation);
-            sinceLastDequeue.add(element);
-        }
-    }
-
-    private Tally tally(Object element) {
-        return tallies.computeIfAbsent(element, _ -> new Tally());
+        Values.dequeued(operation).forEach(element -> elements.get(element).dequeueEnds(operation));
     }
 
     @Override
@@ -152,21 +125,20 @@ public final class TotalQueueAudit implements Audit {
         var duplicated = new ArrayList<Amount>();
         var recovered = new ArrayList<Amount>();
         long ok = 0;
-        for (Map.Entry<Object, Tally> entry : tallies.entrySet()) {
-            Object element = entry.getKey();
-            Tally tally = entry.getValue();
-            long missing = Math.max(0, tally.enqueues - tally.dequeues);
+        for (QueuedElement tally : elements.all()) {
+            Object element = tally.value;
+            long missing = Math.max(0, tally.acknowledged - tally.dequeues);
             long excused = Math.min(missing, lateTimes.getOrDefault(element, 0L));
             note(lost, element, missing - excused);
             note(late, element, excused);
             long legal = Math.min(tally.dequeues, tally.attempts);
             note(tally.attempts == 0 ? unexpected : duplicated, element, tally.dequeues - legal);
-            note(recovered, element, legal - tally.enqueues);
+            note(recovered, element, legal - tally.acknowledged);
             ok += legal;
         }
         return new TotalQueueEvidence(
-                tallies.values().stream().mapToLong(tally -> tally.attempts).sum(),
-                tallies.values().stream().mapToLong(tally -> tally.enqueues).sum(),
+                elements.all().stream().mapToLong(tally -> tally.attempts).sum(),
+                elements.all().stream().mapToLong(tally -> tally.acknowledged).sum(),
                 ok,
                 lost,
                 unexpected,
@@ -193,8 +165,12 @@ public final class TotalQueueAudit implements Audit {
                         Phrases.severalWere(Amount.total(evidence.lost()), "element"),
                         Phrases.some(evidence.lost()),
                         Edn.text(first),
-                        tally(first).enqueue,
+                        span(elements.get(first).enqueue),
                         otherwise(evidence));
+    }
+
+    private static Span span(@Nullable Operation known) {
+        return Span.of(Objects.requireNonNull(known));
     }
 
     private static String otherwise(TotalQueueEvidence evidence) {
@@ -220,8 +196,10 @@ public final class TotalQueueAudit implements Audit {
                         Phrases.severalWere(Amount.total(evidence.unexpected()), "element"),
                         Phrases.some(evidence.unexpected()),
                         Edn.text(first),
-                        tally(first).dequeue,
-                        tally(first).tried ? "every enqueue of it failed" : "it was never enqueued");
+                        span(elements.get(first).lastDequeue),
+                        elements.get(first).begun != Span.NEVER
+                                ? "every enqueue of it failed"
+                                : "it was never enqueued");
     }
 
     /** Describes duplicates, which are no violation. */
