@@ -47,7 +47,7 @@ public final class Checking<S> {
 
     /** @param byKey whether values are {@code [key value]}, each key an object of its own */
     Checking(Linearizable<S> checker, boolean byKey) {
-        this.scheduler = new PartScheduler<>(checker);
+        this.scheduler = new PartScheduler<>(checker, _ -> {});
         this.limits = checker.limits();
         this.byKey = byKey;
         this.first = new HistoryEncoder<>(checker.model());
@@ -132,9 +132,8 @@ public final class Checking<S> {
         List<Part<S>> all = parts.entrySet().stream()
                 .map(part -> Part.of(Optional.of(part.getKey()), part.getValue()))
                 .toList();
-        Verdict verdict = byKey
-                ? scheduler.decideAll(all, left).verdict()
-                : scheduler.decide(Part.of(Optional.empty(), first), left).verdict();
+        Verdict verdict =
+                byKey ? scheduler.decideAll(all, left) : scheduler.decide(Part.of(Optional.empty(), first), left);
         return full ? onWhole(verdict) : verdict;
     }
 

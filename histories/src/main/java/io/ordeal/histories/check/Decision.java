@@ -1,7 +1,7 @@
 package io.ordeal.histories.check;
 
 /**
- * A verdict, and the method that reached it.
+ * A verdict, and the method that reached it: for benchmarks, which begin with histories in numbers.
  *
  * @param tier such as {@code theorem}, {@code dfs}, {@code beam}, {@code generous}, {@code exact} or {@code porcupine};
  *     names with commas in between if the parts of a history were decided in several ways; {@link #UNDECIDED} if a

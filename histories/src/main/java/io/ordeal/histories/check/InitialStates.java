@@ -23,22 +23,22 @@ import java.util.Set;
  * tell that state, so there are few to try.
  */
 record InitialStates<S>(
-        Linearizable<S> checker, WithInitialState<S> model, Part<S> part, Encoding<S> encoding, Budget budget) {
+        PartSolver<S> solver, WithInitialState<S> model, Part<S> part, Encoding<S> encoding, Budget budget) {
 
     /** Operations that are illegal in the initial state: the first ones tell whether a failed one took effect. */
     private static final int MOST_SURPRISING = 64;
 
-    /** Returns the decision if the initial state of {@code model} is not certain. */
-    static <S> Optional<Decision> decide(Linearizable<S> checker, Part<S> part, Encoding<S> encoding, Budget budget) {
-        return checker.model() instanceof WithInitialState<S> model && model.certainty() != Certainty.KNOWN
-                ? Optional.of(new InitialStates<>(checker, model, part, encoding, budget).decide())
+    /** Returns the verdict if the initial state of {@code model} is not certain. */
+    static <S> Optional<Verdict> decide(PartSolver<S> solver, Part<S> part, Encoding<S> encoding, Budget budget) {
+        return solver.checker().model() instanceof WithInitialState<S> model && model.certainty() != Certainty.KNOWN
+                ? Optional.of(new InitialStates<>(solver, model, part, encoding, budget).decide())
                 : Optional.empty();
     }
 
-    private Decision decide() {
-        var refuted = new ArrayList<Decision>();
+    private Verdict decide() {
+        var refuted = new ArrayList<Verdict>();
         if (model.certainty() == Certainty.ASSUMED) {
-            Decision usual = decide(model.initial());
+            Verdict usual = decide(model.initial());
             if (!isInvalid(usual)) {
                 return usual;
             }
@@ -51,43 +51,43 @@ record InitialStates<S>(
             before.forEach(operation -> written(operation).ifPresent(origins::remove));
         }
         for (S state : origins.isEmpty() && refuted.isEmpty() ? Set.of(model.initial()) : origins) {
-            Decision decision = decide(state);
-            if (!isInvalid(decision)) {
-                boolean isExpected =
-                        model.certainty() == Certainty.ANY || decision.verdict() instanceof Verdict.Unknown;
+            Verdict verdict = decide(state);
+            if (!isInvalid(verdict)) {
+                boolean isExpected = model.certainty() == Certainty.ANY || verdict instanceof Verdict.Unknown;
                 if (isExpected || !returnsWhatFailed()) {
-                    return isExpected ? decision : unexpected(state);
+                    return isExpected ? verdict : unexpected(state);
                 }
                 continue;
             }
-            refuted.add(decision);
+            refuted.add(verdict);
         }
         return refuted.stream()
                 .max(Comparator.comparingLong(InitialStates::reached))
                 .orElseThrow();
     }
 
-    private static boolean isInvalid(Decision decision) {
-        return decision.verdict() instanceof Verdict.Invalid;
+    private static boolean isInvalid(Verdict verdict) {
+        return verdict instanceof Verdict.Invalid;
     }
 
-    private Decision decide(S state) {
+    private Verdict decide(S state) {
         WithInitialState<S> known = model.known(state);
         Encoding<S> own =
                 state.equals(model.initial()) ? encoding : HistoryEncoder.encode(known, part.operations(), budget);
-        return new PartSolver<>(new Linearizable<>(known, checker.limits(), checker.algorithm()))
+        Linearizable<S> checker = solver.checker();
+        return new PartSolver<>(new Linearizable<>(known, checker.limits(), checker.algorithm()), solver.tiers())
                 .decide(part, own, budget);
     }
 
-    private Decision unexpected(S state) {
+    private Verdict unexpected(S state) {
         String why = "it is linearizable only if it began with %s, not %s; if it did, add --initial any"
                 .formatted(Edn.text(model.show(state)), Edn.text(model.show(model.initial())));
         return PartSolver.undecided(part, why, 0, budget.workDone());
     }
 
     /** Returns the index of the event that shows the violation. */
-    private static long reached(Decision decision) {
-        return decision.verdict() instanceof Verdict.Invalid invalid
+    private static long reached(Verdict verdict) {
+        return verdict instanceof Verdict.Invalid invalid
                 ? invalid.counterexamples().getFirst().culprit().endedAt()
                 : 0;
     }

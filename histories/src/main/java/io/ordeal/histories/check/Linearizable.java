@@ -6,6 +6,8 @@ import io.ordeal.histories.op.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 
 /**
  * Checks that the operations of a history took effect one at a time, each between its invocation and its completion, as
@@ -69,7 +71,7 @@ public record Linearizable<S>(Model<S> model, Limits limits, Algorithm algorithm
      * @param encoding of a history and this model
      */
     public Decision decide(Encoding<S> encoding) {
-        return new PartScheduler<>(this).decide(Part.of(Optional.empty(), encoding), limits.bytes());
+        return decision(scheduler -> scheduler.decide(Part.of(Optional.empty(), encoding), limits.bytes()));
     }
 
     /**
@@ -83,6 +85,17 @@ public record Linearizable<S>(Model<S> model, Limits limits, Algorithm algorithm
         for (Encoding<S> encoding : encodings) {
             parts.add(Part.of(Optional.of((long) parts.size()), encoding));
         }
-        return new PartScheduler<>(this).decideAll(parts, limits.bytes());
+        return decision(scheduler -> scheduler.decideAll(parts, limits.bytes()));
+    }
+
+    private Decision decision(Function<PartScheduler<S>, Verdict> decide) {
+        var tiers = new ConcurrentSkipListSet<String>();
+        Verdict verdict = decide.apply(new PartScheduler<>(this, tiers::add));
+        if (verdict instanceof Verdict.Unknown
+                || (verdict instanceof Verdict.Invalid invalid
+                        && !invalid.gaps().isEmpty())) {
+            tiers.add(Decision.UNDECIDED);
+        }
+        return new Decision(verdict, String.join(",", tiers));
     }
 }

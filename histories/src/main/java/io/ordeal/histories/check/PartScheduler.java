@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,47 +24,50 @@ final class PartScheduler<S> {
     private final Limits limits;
     private final PartSolver<S> solver;
 
-    PartScheduler(Linearizable<S> checker) {
+    /** @param tiers takes the name of each method that has decided something, from several threads */
+    PartScheduler(Linearizable<S> checker, Consumer<String> tiers) {
         this.limits = checker.limits();
-        this.solver = new PartSolver<>(checker);
+        this.solver = new PartSolver<>(checker, tiers);
     }
 
     /** @param bytes the memory that is available */
-    Decision decide(Part<S> part, long bytes) {
-        return new Attempts(part).decide(limits.time(), bytes, limits.threads());
+    Verdict decide(Part<S> part, long bytes) {
+        return new Job(part).decide(limits.time(), bytes, limits.threads());
     }
 
     /** @param bytes the memory that is available for all of them */
-    Decision decideAll(List<Part<S>> parts, long bytes) {
+    Verdict decideAll(List<Part<S>> parts, long bytes) {
         Budget budget = Budget.start(limits.time(), bytes, limits.nanoClock());
-        List<Attempts> all = parts.stream().map(Attempts::new).toList();
-        List<Attempts> largestFirst = all.stream()
-                .sorted(Comparator.comparingInt((Attempts it) -> it.part.size()).reversed())
+        List<Job> all = parts.stream().map(Job::new).toList();
+        List<Job> largestFirst = all.stream()
+                .sorted(Comparator.comparingInt((Job it) -> it.part.size()).reversed())
                 .toList();
         int threads = Math.clamp(largestFirst.size(), 1, limits.threads());
         run(largestFirst, new TimeShares(budget, threads, bytes / threads));
-        run(largestFirst.stream().filter(Attempts::isUndecided).toList(), new TimeShares(budget, 1, bytes));
-        Verdict verdict = new Verdict.Valid(List.of());
-        var tiers = new TreeSet<String>();
-        for (Attempts each : all) {
-            verdict = verdict.and(each.decision.verdict());
-            tiers.add(each.decision.tier());
-        }
-        return new Decision(verdict, String.join(",", tiers));
+        run(largestFirst.stream().filter(Job::isUndecided).toList(), new TimeShares(budget, 1, bytes));
+        return all.isEmpty() ? new Verdict.Valid(List.of()) : worst(all);
     }
 
-    private void run(List<Attempts> parts, TimeShares shares) {
+    /** Joins halves, since each join copies what both verdicts rest on. */
+    private Verdict worst(List<Job> jobs) {
+        int half = jobs.size() / 2;
+        return half == 0
+                ? jobs.getFirst().verdict
+                : worst(jobs.subList(0, half)).and(worst(jobs.subList(half, jobs.size())));
+    }
+
+    private void run(List<Job> parts, TimeShares shares) {
         parts.forEach(it -> shares.expect(it.part.size()));
-        var tasks = new ArrayList<Callable<Decision>>();
-        for (Attempts it : parts) {
+        var tasks = new ArrayList<Callable<Verdict>>();
+        for (Job it : parts) {
             tasks.add(() -> {
                 boolean hasMore = it.hadLessThan(shares.time(it.part.size()), shares.bytes());
                 Duration time = shares.take(it.part.size());
-                return hasMore ? it.decide(time, shares.bytes(), limits.threads() / shares.threads()) : it.decision;
+                return hasMore ? it.decide(time, shares.bytes(), limits.threads() / shares.threads()) : it.verdict;
             });
         }
         try (var pool = Executors.newFixedThreadPool(shares.threads())) {
-            for (Future<Decision> task : pool.invokeAll(tasks)) {
+            for (Future<Verdict> task : pool.invokeAll(tasks)) {
                 task.get();
             }
         } catch (InterruptedException interrupted) {
@@ -79,23 +82,23 @@ final class PartScheduler<S> {
     }
 
     /** The attempts to decide one part. */
-    private final class Attempts {
+    private final class Job {
 
         private final Part<S> part;
         /** From its first attempt until it is decided. */
         private @Nullable Encoding<S> encoding;
 
-        private Decision decision;
+        private Verdict verdict;
         private Duration time = Duration.ZERO;
         private long bytes = -1;
 
-        Attempts(Part<S> part) {
+        Job(Part<S> part) {
             this.part = part;
-            this.decision = undecided("not tried");
+            this.verdict = undecided("not tried");
         }
 
         boolean isUndecided() {
-            return decision.verdict() instanceof Verdict.Unknown;
+            return verdict instanceof Verdict.Unknown;
         }
 
         /** Returns whether another attempt would have more of what the last one had too little of. */
@@ -103,25 +106,25 @@ final class PartScheduler<S> {
             return bytes < 0 || time.compareTo(moreTime) < 0 || (moreBytes > bytes && !moreTime.isZero());
         }
 
-        Decision decide(Duration time, long bytes, int threads) {
+        Verdict decide(Duration time, long bytes, int threads) {
             this.time = time;
             this.bytes = bytes;
             Budget budget = solver.budget(time, bytes - part.bytes(), threads);
             try {
                 encoding = encoding == null ? part.encode().apply(budget) : encoding;
-                decision = solver.decide(part, encoding, budget);
+                verdict = solver.decide(part, encoding, budget);
             } catch (BudgetExceededException exceeded) {
-                decision = undecided(exceeded.limit());
+                verdict = undecided(exceeded.limit());
             } catch (OutOfMemoryError _) {
-                decision = undecided("no memory left: the heap is full");
+                verdict = undecided("no memory left: the heap is full");
             }
             if (!isUndecided()) {
                 encoding = null;
             }
-            return decision;
+            return verdict;
         }
 
-        private Decision undecided(String why) {
+        private Verdict undecided(String why) {
             return PartSolver.undecided(part, why, 0, 0);
         }
     }

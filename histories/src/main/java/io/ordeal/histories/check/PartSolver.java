@@ -16,9 +16,14 @@ import io.ordeal.histories.search.LinearizabilitySearch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Decides one part by the algorithm that the checker asks for, and verifies each linearization that a search finds. */
-record PartSolver<S>(Linearizable<S> checker) {
+/**
+ * Decides one part by the algorithm that the checker asks for, and verifies each linearization that a search finds.
+ *
+ * @param tiers takes the name of each method that has decided something, from several threads
+ */
+record PartSolver<S>(Linearizable<S> checker, Consumer<String> tiers) {
 
     private static final int HALF = 2;
     private static final String PORCUPINE = "porcupine";
@@ -35,17 +40,17 @@ record PartSolver<S>(Linearizable<S> checker) {
     }
 
     /** @throws BudgetExceededException if a limit is reached while the initial state is looked for */
-    Decision decide(Part<S> part, Encoding<S> encoding, Budget budget) {
-        Optional<Decision> decision = InitialStates.decide(checker, part, encoding, budget);
-        return decision.isPresent() ? decision.get() : search(part, encoding, budget);
+    Verdict decide(Part<S> part, Encoding<S> encoding, Budget budget) {
+        Optional<Verdict> verdict = InitialStates.decide(this, part, encoding, budget);
+        return verdict.isPresent() ? verdict.get() : search(part, encoding, budget);
     }
 
-    private Decision search(Part<S> part, Encoding<S> encoding, Budget budget) {
+    private Verdict search(Part<S> part, Encoding<S> encoding, Budget budget) {
         return switch (checker.algorithm()) {
             case FRONTIER -> {
-                Decision first = byFrontier(part, encoding, budget);
+                Verdict first = byFrontier(part, encoding, budget);
                 boolean gaveUp = isUnknown(first) && budget.hasTimeLeft() && budget.bytesLeft() > 0;
-                Decision second = gaveUp ? byPorcupine(part, budget) : first;
+                Verdict second = gaveUp ? byPorcupine(part, budget) : first;
                 yield isUnknown(second) ? first : second;
             }
             case PORCUPINE -> byPorcupine(part, budget);
@@ -56,17 +61,17 @@ record PartSolver<S>(Linearizable<S> checker) {
         };
     }
 
-    private static boolean isUnknown(Decision decision) {
-        return decision.verdict() instanceof Verdict.Unknown;
+    private static boolean isUnknown(Verdict verdict) {
+        return verdict instanceof Verdict.Unknown;
     }
 
-    /** Returns the first decision, or the second if only that one is known. */
-    private static Decision compared(Part<?> part, Decision first, Decision second) {
+    /** Returns the first verdict, or the second if only that one is known. */
+    private static Verdict compared(Part<?> part, Verdict first, Verdict second) {
         if (isUnknown(first)) {
             return second;
         }
-        Class<?> one = first.verdict().getClass();
-        Class<?> other = second.verdict().getClass();
+        Class<?> one = first.getClass();
+        Class<?> other = second.getClass();
         if (!isUnknown(second) && one != other) {
             throw new IllegalStateException("the checkers contradict each other"
                     + part.key().map(key -> " on " + key).orElse("") + ": one says " + one.getSimpleName()
@@ -75,7 +80,7 @@ record PartSolver<S>(Linearizable<S> checker) {
         return first;
     }
 
-    private Decision byFrontier(Part<S> part, Encoding<S> encoding, Budget budget) {
+    private Verdict byFrontier(Part<S> part, Encoding<S> encoding, Budget budget) {
         long before = encoding.automaton().bytes();
         budget.includeBytes(() -> encoding.automaton().bytes() - before);
         var search = new LinearizabilitySearch<>(encoding, DataTypes.FAST_PATHS, budget);
@@ -98,7 +103,7 @@ record PartSolver<S>(Linearizable<S> checker) {
         };
     }
 
-    private Decision byPorcupine(Part<S> part, Budget budget) {
+    private Verdict byPorcupine(Part<S> part, Budget budget) {
         var search = new Porcupine<>(checker.model(), part.operations(), budget.forThread());
         try {
             return switch (search.run()) {
@@ -146,17 +151,18 @@ record PartSolver<S>(Linearizable<S> checker) {
         return new ComputedList<>(order.length, at -> part.operations().get(order[at]));
     }
 
-    private static Decision valid(Part<?> part, List<Operation> order, String tier) {
-        return new Decision(new Verdict.Valid(List.of(new Linearization(part.key(), order))), tier);
+    private Verdict valid(Part<?> part, List<Operation> order, String tier) {
+        tiers.accept(tier);
+        return new Verdict.Valid(List.of(new Linearization(part.key(), order)));
     }
 
-    private static Decision invalid(Counterexample counterexample, String tier) {
-        return new Decision(new Verdict.Invalid(List.of(counterexample), List.of()), tier);
+    private Verdict invalid(Counterexample counterexample, String tier) {
+        tiers.accept(tier);
+        return new Verdict.Invalid(List.of(counterexample), List.of());
     }
 
     /** @param explained how many successful operations have a linearization */
-    static Decision undecided(Part<?> part, String why, int explained, long explored) {
-        var gap = new Gap(part.key(), why, explained, part.succeeded(), explored);
-        return new Decision(new Verdict.Unknown(List.of(gap), List.of()), Decision.UNDECIDED);
+    static Verdict undecided(Part<?> part, String why, int explained, long explored) {
+        return new Verdict.Unknown(List.of(new Gap(part.key(), why, explained, part.succeeded(), explored)), List.of());
     }
 }
