@@ -11,17 +11,9 @@ public final class Identifiers<C> extends KeyedTest<C, Identifiers<C>> {
         super(ordeal, connector, "next");
     }
 
-    /** Generates an identifier. */
-    @FunctionalInterface
-    public interface Next<C> {
-
-        /** @param sequence in which it must be new; ignored if the store has only one */
-        Object next(C client, String sequence) throws Exception;
-    }
-
-    public Identifiers<C> next(Next<C> operation) {
-        calls.add("generate", (client, sequence, _) -> StoredValue.of(operation.next(client, sequence)));
-        return this;
+    /** @param operation generates an identifier that is new in a sequence, whose name it ignores if the store has only one */
+    public Identifiers<C> next(ClientQuery<C> operation) {
+        return with("generate", (client, sequence, _) -> StoredValue.of(operation.ask(client, sequence)));
     }
 
     @Override

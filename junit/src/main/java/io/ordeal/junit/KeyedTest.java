@@ -1,10 +1,19 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.client.Result;
+import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.real.BlockingClients;
+import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.Workload;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.assertj.core.annotation.CheckReturnValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test of objects that have names, such as keys or queues.
@@ -14,8 +23,10 @@ import org.assertj.core.annotation.CheckReturnValue;
  */
 public abstract class KeyedTest<C, T extends KeyedTest<C, T>> extends StoreTest<C, T> {
 
-    /** What the user's client does. */
-    final KeyedCalls<C> calls = new KeyedCalls<>();
+    /** What the user's client does, by the names that operations have in a history. */
+    final Map<String, ClientCall<C>> operations = new TreeMap<>();
+
+    private final Set<String> reads = new TreeSet<>();
 
     private final String required;
 
@@ -23,6 +34,116 @@ public abstract class KeyedTest<C, T extends KeyedTest<C, T>> extends StoreTest<
     KeyedTest(Ordeal ordeal, Ordeal.Connector<C> connector, String required) {
         super(ordeal, connector);
         this.required = required;
+    }
+
+    /** An operation that finds something in an object. */
+    @FunctionalInterface
+    public interface ClientQuery<C> {
+        @Nullable
+        Object ask(C client, String name) throws Exception;
+    }
+
+    /** An operation that needs only the name of an object. */
+    @FunctionalInterface
+    public interface ClientCommand<C> {
+        void perform(C client, String name) throws Exception;
+    }
+
+    /** An operation that gives an object an element, which is a whole number as text. */
+    @FunctionalInterface
+    public interface ElementCommand<C> {
+        void perform(C client, String name, String element) throws Exception;
+    }
+
+    /** An operation that gives an object a number, such as an amount or an offset. */
+    @FunctionalInterface
+    public interface NumberCommand<C> {
+        void perform(C client, String name, long number) throws Exception;
+    }
+
+    /** Performs an operation of a history. */
+    @FunctionalInterface
+    interface ClientCall<C> {
+        /** @param suffix added to the names of objects, so that a run does not find those of an earlier one */
+        Result perform(C client, Op op, String suffix) throws Exception;
+    }
+
+    /** Performs an operation on one object. */
+    @FunctionalInterface
+    interface KeyedCall<C> {
+        /**
+         * Returns the value with which it completes.
+         *
+         * @param key the name of the object, as the store knows it
+         * @param value with which the operation was invoked
+         */
+        @Nullable
+        Object call(C client, String key, @Nullable Object value) throws Exception;
+    }
+
+    /** The store has answered that it has changed nothing, and never will. */
+    static final class NotPerformed extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotPerformed(String why) {
+            super(why);
+        }
+
+        /** Returns the value of an operation if the store has performed it. */
+        static @Nullable Object unless(boolean performed, @Nullable Object value, String why) throws NotPerformed {
+            if (!performed) {
+                throw new NotPerformed(why);
+            }
+            return value;
+        }
+    }
+
+    /** An operation has ended before it could have an effect. */
+    static final class WithoutEffect extends Exception {
+        private static final long serialVersionUID = 1;
+
+        WithoutEffect(Exception cause) {
+            super("" + cause, cause);
+        }
+    }
+
+    final T with(String f, KeyedCall<C> call) {
+        operations.put(f, (client, op, suffix) -> {
+            var keyed = KeyedValue.of(op.value());
+            return Result.ok(keyed.with(call.call(client, keyed.key() + suffix, keyed.value()))
+                    .pair());
+        });
+        reads.remove(f);
+        return self();
+    }
+
+    /** Adds an operation that changes nothing. */
+    final T withRead(String f, KeyedCall<C> call) {
+        T test = with(f, call);
+        reads.add(f);
+        return test;
+    }
+
+    final T withElement(String f, ElementCommand<C> command) {
+        return with(f, (client, name, element) -> {
+            command.perform(client, name, String.valueOf(element));
+            return element;
+        });
+    }
+
+    final T withNumber(String f, NumberCommand<C> command) {
+        return with(f, (client, name, value) -> {
+            command.perform(client, name, number(value));
+            return value;
+        });
+    }
+
+    final Result call(C client, Op op, String suffix) throws Exception {
+        return Objects.requireNonNull(operations.get(op.f())).perform(client, op, suffix);
+    }
+
+    static long number(@Nullable Object value) {
+        return (Long) Objects.requireNonNull(value);
     }
 
     /** Runs for 15 seconds, or the time of the property {@code ordeal.time}, and until every client is served again. */
@@ -39,15 +160,44 @@ public abstract class KeyedTest<C, T extends KeyedTest<C, T>> extends StoreTest<
     @CheckReturnValue
     public Run run(Duration time) {
         Workload workload = workload();
-        if (!workload.functions().stream().allMatch(calls::has)) {
+        if (!workload.functions().stream().allMatch(operations::containsKey)) {
             throw new IllegalStateException("call " + required + " before run: clients need an operation for each");
         }
-        return perform(time, workload, this::calls);
+        return perform(time, workload);
     }
 
-    /** Returns what clients do in one run. */
+    @Override
     BlockingClients.Calls<C> calls(String suffix, Predicate<Exception> refusal) {
-        return calls.inRun(suffix, refusal);
+        return new BlockingClients.Calls<>() {
+            @Override
+            public Result perform(C client, Op op) throws Exception {
+                try {
+                    return call(client, op, suffix);
+                } catch (NotPerformed refused) {
+                    return Result.fail(op.value(), "" + refused.getMessage());
+                }
+            }
+
+            @Override
+            public boolean reads(Op op) {
+                return reads.contains(op.f());
+            }
+
+            @Override
+            public boolean isRefusal(Exception thrown) {
+                return thrown instanceof WithoutEffect || refusal.test(thrown);
+            }
+
+            @Override
+            public boolean takesBack(Op op) {
+                return reads(op) || withdraws(op);
+            }
+        };
+    }
+
+    /** Returns whether an operation whose time is over is kept from ever having an effect. */
+    boolean withdraws(Op op) {
+        return false;
     }
 
     /** Returns which operations clients invoke, and how they are judged. */

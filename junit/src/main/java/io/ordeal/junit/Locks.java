@@ -4,7 +4,6 @@ import io.ordeal.harness.client.StoredValue;
 import io.ordeal.harness.workload.MutexWorkload;
 import io.ordeal.harness.workload.Workload;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,22 +19,6 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
         super(ordeal, connector, "acquire and release");
     }
 
-    /** Acquires a lock. */
-    @FunctionalInterface
-    public interface Acquire<C> {
-
-        /** Returns true, or the fencing token if there is one, which must grow; false or null if another client has the lock. */
-        @Nullable
-        Object acquire(C client, String lock) throws Exception;
-    }
-
-    /** Releases the lock that a client has acquired. */
-    @FunctionalInterface
-    public interface Release<C> {
-
-        void release(C client, String lock) throws Exception;
-    }
-
     /** Writes what a lock guards. */
     @FunctionalInterface
     public interface Write<C> {
@@ -48,32 +31,26 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
         boolean write(C client, String lock, long token) throws Exception;
     }
 
-    public Locks<C> acquire(Acquire<C> operation) {
-        calls.add("acquire", (client, lock, _) -> token(operation.acquire(client, lock)));
-        return this;
+    /** @param operation returns true, or the fencing token if there is one, which must grow; false or null if another client has the lock */
+    public Locks<C> acquire(ClientQuery<C> operation) {
+        return with("acquire", (client, lock, _) -> token(operation.ask(client, lock)));
     }
 
-    public Locks<C> release(Release<C> operation) {
-        calls.add("release", (client, lock, _) -> {
-            operation.release(client, lock);
-            return null;
-        });
-        return this;
+    /** Says how to release the lock that a client has acquired. */
+    public Locks<C> release(ClientCommand<C> operation) {
+        return withElement("release", (client, lock, _) -> operation.perform(client, lock));
     }
 
     /** Adds writes with the fencing token of a lock: those of former holders are refused. */
     public Locks<C> write(Write<C> operation) {
-        calls.add("write", (client, lock, token) -> {
-            if (!operation.write(client, lock, (Long) Objects.requireNonNull(token))) {
-                throw new KeyedCalls.NotPerformed("the token is no longer valid");
-            }
-            return token;
-        });
-        return this;
+        return with(
+                "write",
+                (client, lock, token) -> NotPerformed.unless(
+                        operation.write(client, lock, number(token)), token, "the token is no longer valid"));
     }
 
     /**
-     * Says after which time the store takes a lock back. Some clients then hold it for longer, so {@link Release} must leave a lock alone that another client has
+     * Says after which time the store takes a lock back. Some clients then hold it for longer, so {@link #release} must leave a lock alone that another client has
      * got.
      */
     public Locks<C> lease(Duration time) {
@@ -83,15 +60,15 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
 
     @Override
     Workload workload() {
-        return new MutexWorkload(lease, calls.has("write"));
+        return new MutexWorkload(lease, operations.containsKey("write"));
     }
 
-    private @Nullable Object token(@Nullable Object answer) throws KeyedCalls.NotPerformed {
+    private @Nullable Object token(@Nullable Object answer) throws NotPerformed {
         if (answer == null || answer.equals(false)) {
-            throw new KeyedCalls.NotPerformed("another client has the lock");
+            throw new NotPerformed("another client has the lock");
         }
         Object token = answer.equals(true) ? null : StoredValue.of(answer);
-        if (calls.has("write") && !(token instanceof Long)) {
+        if (operations.containsKey("write") && !(token instanceof Long)) {
             throw new AssertionError("write needs a fencing token: acquire must return a number, not " + answer);
         }
         return token;

@@ -1,10 +1,14 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.client.Result;
 import io.ordeal.harness.client.StoredValue;
+import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.LogWorkload;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.op.TransactionStep;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,14 +54,6 @@ public final class Logs<C> extends KeyedTest<C, Logs<C>> {
         List<Entry> consume(C client, String log) throws Exception;
     }
 
-    /** Commits how far a consumer has got. A store that does this by itself has to be told not to. */
-    @FunctionalInterface
-    public interface Commit<C> {
-
-        /** @param offset behind the last entry that this client has consumed: the group goes on there */
-        void commit(C client, String log, long offset) throws Exception;
-    }
-
     /** Performs appends and polls of several logs in one transaction. */
     @FunctionalInterface
     public interface Transact<C> {
@@ -75,74 +71,64 @@ public final class Logs<C> extends KeyedTest<C, Logs<C>> {
     }
 
     public Logs<C> append(Append<C> operation) {
-        calls.add("append", (client, log, element) -> operation.append(client, log, String.valueOf(element)));
-        return this;
+        return with("append", (client, log, element) -> operation.append(client, log, String.valueOf(element)));
     }
 
     public Logs<C> poll(Poll<C> operation) {
-        calls.addRead(
-                "poll",
-                (client, log, offset) -> entries(operation.poll(client, log, (Long) Objects.requireNonNull(offset))));
-        return this;
+        return withRead("poll", (client, log, offset) -> entries(operation.poll(client, log, number(offset))));
     }
 
     /** Adds consumers of a group: none skips what no other one has got, and they go on where they have committed. */
     public Logs<C> consume(Consume<C> operation) {
-        calls.add("consume", (client, log, _) -> entries(operation.consume(client, log)));
-        return this;
+        return with("consume", (client, log, _) -> entries(operation.consume(client, log)));
     }
 
-    public Logs<C> commit(Commit<C> operation) {
-        calls.add("commit", (client, log, offset) -> {
-            operation.commit(client, log, (Long) Objects.requireNonNull(offset));
-            return offset;
-        });
-        return this;
+    /**
+     * Says how a consumer commits the offset behind the last entry that it has got: the group goes on there. A store that does this by itself has to be told not to.
+     */
+    public Logs<C> commit(NumberCommand<C> operation) {
+        return withNumber("commit", operation);
     }
 
     /** Adds transactions: they take effect as a whole or not at all, and nothing of an aborted one is ever seen. */
     public Logs<C> transaction(Transact<C> operation) {
-        calls.addTransaction((client, steps) -> transacted(operation, client, steps));
+        operations.put("txn", (client, op, suffix) -> transacted(operation, client, op, suffix));
         return this;
     }
 
     @Override
     Workload workload() {
-        if (calls.has("consume") != calls.has("commit")) {
+        if (operations.containsKey("consume") != operations.containsKey("commit")) {
             throw new IllegalStateException("consume and commit belong together: call both, or none of them");
         }
-        return new LogWorkload(calls.has("consume"), calls.has("txn"));
+        return new LogWorkload(operations.containsKey("consume"), operations.containsKey("txn"));
     }
 
-    private List<?> transacted(Transact<C> operation, C client, List<TransactionStep> steps) throws Exception {
-        var results = new ArrayList<@Nullable Object>();
-        boolean[] isAborted = {false};
+    private Result transacted(Transact<C> operation, C client, Op op, String suffix) throws Exception {
+        List<TransactionStep> steps = TransactionStep.allOf(op.value());
+        boolean aborts = LogWorkload.aborts(steps.getLast());
+        int number = steps.size() - (aborts ? 1 : 0);
+        var completed = new ArrayList<List<@Nullable Object>>();
         operation.transact(client, () -> {
-            results.clear();
-            for (TransactionStep step : steps) {
-                isAborted[0] = LogWorkload.aborts(step);
-                if (!isAborted[0]) {
-                    results.add(calls.named(String.valueOf(step.f()))
-                            .perform(client, String.valueOf(step.key()), step.value()));
-                }
+            completed.clear();
+            for (TransactionStep step : steps.subList(0, number)) {
+                var single = new Op(op.time(), op.process(), "" + step.f(), Arrays.asList(step.key(), step.value()));
+                Object found =
+                        KeyedValue.of(call(client, single, suffix).value()).value();
+                completed.add(Arrays.asList(step.f(), step.key(), found));
             }
-            return !isAborted[0];
+            return !aborts;
         });
-        if (isAborted[0]) {
-            throw new KeyedCalls.NotPerformed("aborted");
-        }
-        if (results.size() < steps.size()) {
+        if (completed.size() < number) {
             throw new AssertionError(
                     "The steps of a transaction were not performed: call their method run, and let its exceptions pass.");
         }
-        return results;
+        return aborts ? Result.fail(op.value(), "aborted") : Result.ok(completed);
     }
 
     private static List<List<Object>> entries(List<Entry> polled) {
-        var entries = new ArrayList<List<Object>>();
-        for (Entry entry : polled) {
-            entries.add(List.of(entry.offset(), Objects.requireNonNull(StoredValue.of(entry.element()))));
-        }
-        return entries;
+        return polled.stream()
+                .map(entry -> List.of(entry.offset(), Objects.requireNonNull(StoredValue.of(entry.element()))))
+                .toList();
     }
 }

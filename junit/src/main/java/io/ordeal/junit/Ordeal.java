@@ -3,11 +3,14 @@ package io.ordeal.junit;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.real.Uninterrupted;
+import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.jvm.Program;
+import io.ordeal.nemesis.topology.NodeName;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
@@ -251,6 +254,20 @@ public final class Ordeal
                 context.getRequiredTestClass().getName(),
                 context.getRequiredTestMethod().getName()));
         start();
+    }
+
+    GenericContainer<?> node(NodeName name) {
+        return Objects.requireNonNull(deployment.nodes().get(name));
+    }
+
+    /** Returns the node that {@code servedBy} has named. */
+    NodeName named(String name) {
+        var node = new NodeName(name);
+        if (!deployment.nodes().containsKey(node)) {
+            throw new IllegalArgumentException("servedBy must name one of %s, not %s"
+                    .formatted(deployment.nodes().keySet(), name));
+        }
+        return node;
     }
 
     /** Returns what the nodes run in. */

@@ -1,10 +1,16 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.client.Result;
 import io.ordeal.harness.client.StoredValue;
+import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.QueueWorkload;
 import io.ordeal.harness.workload.QueueWorkload.Promise;
 import io.ordeal.harness.workload.Workload;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,51 +20,29 @@ import org.jspecify.annotations.Nullable;
 public final class Queues<C> extends KeyedTest<C, Queues<C>> {
 
     private Promise promise = Promise.AT_LEAST_ONCE;
+    private @Nullable ClientCommand<C> acknowledgement;
+
+    /** Dequeues that have no effect yet, since their elements are not acknowledged. */
+    private final Set<Op> taking = ConcurrentHashMap.newKeySet();
 
     Queues(Ordeal ordeal, Ordeal.Connector<C> connector) {
         super(ordeal, connector, "put and take");
     }
 
-    /** Puts an element into a queue. */
-    @FunctionalInterface
-    public interface Put<C> {
-
-        /** Returns when the store has promised to keep the element. */
-        void put(C client, String queue, String element) throws Exception;
+    /** @param operation puts an element into a queue, and returns when the store has promised to keep it */
+    public Queues<C> put(ElementCommand<C> operation) {
+        return withElement("enqueue", operation);
     }
 
-    /** Takes an element from a queue. */
-    @FunctionalInterface
-    public interface Take<C> {
-
-        /** Returns the element, as text or a number; null if the queue is empty. */
-        @Nullable
-        Object take(C client, String queue) throws Exception;
-    }
-
-    /** Acknowledges the element that a client took last. */
-    @FunctionalInterface
-    public interface Acknowledge<C> {
-
-        void acknowledge(C client, String queue) throws Exception;
-    }
-
-    public Queues<C> put(Put<C> operation) {
-        calls.add("enqueue", (client, queue, element) -> {
-            operation.put(client, queue, String.valueOf(element));
-            return element;
-        });
-        return this;
-    }
-
-    public Queues<C> take(Take<C> operation) {
-        calls.add("dequeue", (client, queue, _) -> StoredValue.of(operation.take(client, queue)));
+    /** @param operation takes an element from a queue and returns it, as text or a number; null if the queue is empty */
+    public Queues<C> take(ClientQuery<C> operation) {
+        operations.put("dequeue", (client, op, suffix) -> dequeue(operation, client, op, suffix));
         return this;
     }
 
     /** Adds what a client does once it has an element, for queues that soon deliver it again without that. */
-    public Queues<C> acknowledge(Acknowledge<C> operation) {
-        calls.addConfirmation("dequeue", operation::acknowledge);
+    public Queues<C> acknowledge(ClientCommand<C> operation) {
+        acknowledgement = operation;
         return this;
     }
 
@@ -67,7 +51,7 @@ public final class Queues<C> extends KeyedTest<C, Queues<C>> {
      *
      * @param patience how long a queue waits until it delivers an element again
      */
-    public Queues<C> acknowledge(Acknowledge<C> operation, Duration patience) {
+    public Queues<C> acknowledge(ClientCommand<C> operation, Duration patience) {
         recoveryLimit(patience.plusSeconds(30));
         return acknowledge(operation);
     }
@@ -87,5 +71,43 @@ public final class Queues<C> extends KeyedTest<C, Queues<C>> {
     @Override
     Workload workload() {
         return new QueueWorkload(promise);
+    }
+
+    private Result dequeue(ClientQuery<C> take, C client, Op op, String suffix) throws Exception {
+        var keyed = KeyedValue.of(op.value());
+        String queue = keyed.key() + suffix;
+        ClientCommand<C> acknowledge = acknowledgement;
+        Object element =
+                StoredValue.of(acknowledge == null ? take.ask(client, queue) : unacknowledged(take, client, op, queue));
+        Object taken = keyed.with(element).pair();
+        try {
+            if (acknowledge != null && element != null) {
+                acknowledge.perform(client, queue);
+            }
+            return Result.ok(taken);
+        } catch (Exception e) {
+            // The client has the element. If the store does not know that, it may give it to others as well.
+            return Result.info(taken, "" + e);
+        }
+    }
+
+    /** Takes an element, unless that takes so long that the operation is withdrawn. */
+    private @Nullable Object unacknowledged(ClientQuery<C> take, C client, Op op, String queue) throws WithoutEffect {
+        taking.add(op);
+        try {
+            Object found = take.ask(client, queue);
+            if (!taking.remove(op)) {
+                throw new TimeoutException("its time was over");
+            }
+            return found;
+        } catch (Exception e) {
+            taking.remove(op);
+            throw new WithoutEffect(e);
+        }
+    }
+
+    @Override
+    boolean withdraws(Op op) {
+        return taking.remove(op);
     }
 }

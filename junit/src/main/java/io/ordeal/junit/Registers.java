@@ -56,29 +56,23 @@ public final class Registers<C> extends KeyedTest<C, Registers<C>> {
     }
 
     public Registers<C> read(Read<C> operation) {
-        calls.addRead("read", (client, key, _) -> StoredValue.of(operation.read(client, key)));
-        return this;
+        return withRead("read", (client, key, _) -> StoredValue.of(operation.read(client, key)));
     }
 
     public Registers<C> write(Write<C> operation) {
-        calls.add("write", (client, key, value) -> {
-            operation.write(client, key, String.valueOf(value));
-            return value;
-        });
-        return this;
+        return withElement("write", operation::write);
     }
 
     /** Adds an operation that not every store has. */
     public Registers<C> compareAndSet(CompareAndSet<C> operation) {
-        calls.add("cas", (client, key, value) -> {
+        return with("cas", (client, key, value) -> {
             List<?> change = (List<?>) Objects.requireNonNull(value);
-            if (!operation.compareAndSet(client, key, "" + change.getFirst(), "" + change.getLast())) {
-                throw new KeyedCalls.NotPerformed("it had another value");
-            }
-            return value;
+            boolean had = operation.compareAndSet(client, key, "" + change.getFirst(), "" + change.getLast());
+            return NotPerformed.unless(had, value, "it had another value");
         });
-        return this;
     }
+
+    // These return this type in the class file, too, which programs need that were compiled against earlier versions.
 
     @Override
     public Registers<C> failsWhen(Predicate<Exception> refused) {
@@ -144,6 +138,6 @@ public final class Registers<C> extends KeyedTest<C, Registers<C>> {
 
     @Override
     Workload workload() {
-        return new RegisterWorkload(calls.has("cas"));
+        return new RegisterWorkload(operations.containsKey("cas"));
     }
 }

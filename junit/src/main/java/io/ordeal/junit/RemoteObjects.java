@@ -7,6 +7,7 @@ import io.ordeal.histories.object.Calls;
 import io.ordeal.histories.object.ObjectModel;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,7 +36,7 @@ public final class RemoteObjects<S> extends KeyedTest<RemoteObjects.Stubs<S>, Re
     private String[] reads = {};
 
     RemoteObjects(Ordeal ordeal, Class<S> type, Connector<S> connector, boolean isSingle) {
-        super(ordeal, node -> new Stubs<>(name -> connector.connect(node, name)), "like");
+        super(ordeal, node -> new Stubs<>(connector, node, new TreeMap<>()), "like");
         this.type = type;
         this.isSingle = isSingle;
         super.keys(isSingle ? 1 : DEFAULT_OBJECTS);
@@ -50,44 +51,22 @@ public final class RemoteObjects<S> extends KeyedTest<RemoteObjects.Stubs<S>, Re
     }
 
     /** The clients of a thread, one for each object. */
-    static final class Stubs<S> implements AutoCloseable {
+    record Stubs<S>(Connector<S> connector, GenericContainer<?> node, Map<String, S> open) implements AutoCloseable {
 
-        private final Opening<S> opening;
-        private final Map<String, S> open = new TreeMap<>();
-
-        @FunctionalInterface
-        interface Opening<S> {
-            S open(String name) throws Exception;
-        }
-
-        Stubs(Opening<S> opening) {
-            this.opening = opening;
-        }
-
-        S of(String name) throws KeyedCalls.WithoutEffect {
-            S known = open.get(name);
-            if (known == null) {
-                try {
-                    known = opening.open(name);
-                } catch (Exception e) {
-                    throw new KeyedCalls.WithoutEffect(e);
+        S of(String name) throws WithoutEffect {
+            try {
+                if (!open.containsKey(name)) {
+                    open.put(name, connector.connect(node, name));
                 }
-                open.put(name, known);
+                return Objects.requireNonNull(open.get(name));
+            } catch (Exception e) {
+                throw new WithoutEffect(e);
             }
-            return known;
         }
 
         @Override
         public void close() {
-            for (S client : open.values()) {
-                if (client instanceof AutoCloseable closeable) {
-                    try {
-                        closeable.close();
-                    } catch (Exception e) {
-                        // The connection was broken.
-                    }
-                }
-            }
+            open.values().forEach(BlockingClients::closeQuietly);
         }
     }
 
@@ -134,13 +113,9 @@ public final class RemoteObjects<S> extends KeyedTest<RemoteObjects.Stubs<S>, Re
         }
         ObjectModel<S> specified = model.reading(reads);
         specified.calls().methods().forEach((f, method) -> {
-            KeyedCalls.Operation<Stubs<S>> call = (client, key, value) ->
+            KeyedCall<Stubs<S>> call = (client, key, value) ->
                     specified.calls().call(client.of(key), method, Calls.arguments(method, value));
-            if (specified.isRead(f)) {
-                calls.addRead(f, call);
-            } else {
-                calls.add(f, call);
-            }
+            var _ = specified.isRead(f) ? withRead(f, call) : with(f, call);
         });
         return new ObjectWorkload(specified, arguments);
     }

@@ -9,31 +9,24 @@ import org.assertj.core.api.AssertProvider;
 /** A run that is over: what clients saw, and what that says about the store. AssertJ's {@code assertThat} takes it. */
 public final class Run implements AssertProvider<RunAssert> {
 
-    private final CompletedRun run;
-    private final Optional<Exception> firstFailure;
+    final CompletedRun completed;
+
+    /** What a client threw first. */
+    final Optional<Exception> firstFailure;
 
     Run(CompletedRun run, Optional<Exception> firstFailure) {
-        this.run = run;
+        this.completed = run;
         this.firstFailure = firstFailure;
     }
 
     /** Returns the result. */
     public Verdict verdict() {
-        return run.verdict();
+        return completed.verdict();
     }
 
     /** Returns the folder with its history, its plan, the logs of the nodes, and the page {@code report.html}. */
     public Path folder() {
-        return run.folder().path();
-    }
-
-    CompletedRun completed() {
-        return run;
-    }
-
-    /** Returns what a client threw first. */
-    Optional<Exception> firstFailure() {
-        return firstFailure;
+        return completed.folder().path();
     }
 
     /** Called by AssertJ's {@code assertThat}. */

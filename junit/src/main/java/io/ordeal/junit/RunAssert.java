@@ -33,9 +33,9 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
      * does a run that proves nothing.
      */
     public RunAssert isNotLinearizable() {
-        RunResults results = actual.completed().results();
-        if (results.counterexamples().isEmpty()) {
-            throw failure("A violation was expected, but none was found: " + findings(results));
+
+        if (results().counterexamples().isEmpty()) {
+            throw failure("A violation was expected, but none was found: " + findings());
         }
         return this;
     }
@@ -46,17 +46,18 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
      * from the first fault until the healing.
      */
     public RunAssert isAvailable() {
-        RunResults results = actual.completed().results();
-        if (!results.outages().isEmpty()) {
-            throw failure("The store did not serve all clients: " + String.join("; ", results.outages()));
+
+        if (!results().outages().isEmpty()) {
+            throw failure("The store did not serve all clients: "
+                    + String.join("; ", results().outages()));
         }
-        if (results.failedFast()) {
+        if (results().failedFast()) {
             throw failure(
                     "A violation ended the run, so that it is not known whether clients are served after the faults: "
-                            + findings(results));
+                            + findings());
         }
-        if (results.verdict() == Verdict.VACUOUS) {
-            throw failure(findings(results));
+        if (results().verdict() == Verdict.VACUOUS) {
+            throw failure(findings());
         }
         return this;
     }
@@ -64,16 +65,13 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
     /** Requires that the run has kept what it was judged by, and proves something. Tells of clients that were not served. */
     public RunAssert isValid() {
         if (actual.verdict() != Verdict.VALID) {
-            RunResults results = actual.completed().results();
-            throw failure(
-                    results.explanations().isEmpty()
-                            ? findings(results)
-                            : "The store is not correct" + expected(results) + ". "
-                                    + String.join(
-                                            "\n",
-                                            results.explanations().getFirst().sentences()));
+
+            throw failure(results().explanations().stream()
+                    .findFirst()
+                    .map(first -> "The store is not correct" + expected() + ". " + String.join("\n", first.sentences()))
+                    .orElseGet(this::findings));
         }
-        List<String> notes = actual.completed().results().notes();
+        List<String> notes = results().notes();
         if (!notes.isEmpty()) {
             // Not every test has a log.
             System.err.println("No violation, but " + String.join("; ", notes) + "\n  report: " + report());
@@ -83,17 +81,21 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
 
     /** Adds to the reason how to run the test again, and what a client threw if nothing worked. */
     private AssertionError failure(String why) {
-        TestPlan plan = actual.completed().plan();
+        TestPlan plan = actual.completed.plan();
         String again = UserTest.of(plan)
                 .map(test -> "\n  again:  " + new TestBuild(test).command(plan.seed()))
                 .orElse("");
-        boolean hasWorked = actual.completed().results().findings().stream()
+        boolean hasWorked = results().findings().stream()
                 .noneMatch(finding -> finding.checker().equals("activity") && finding.decides(Verdict.VACUOUS));
-        Optional<Exception> thrown = actual.firstFailure().filter(_ -> !hasWorked);
+        Optional<Exception> thrown = actual.firstFailure.filter(_ -> !hasWorked);
         String cause = thrown.map(e -> "\n  thrown: " + e).orElse("");
         var failure = new AssertionError(why + cause + again + "\n  report: " + report());
         thrown.ifPresent(failure::initCause);
         return failure;
+    }
+
+    private RunResults results() {
+        return actual.completed.results();
     }
 
     private URI report() {
@@ -101,8 +103,8 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
     }
 
     /** Names what transactions should have been; empty for all else. */
-    private static String expected(RunResults results) {
-        return results.findings().stream()
+    private String expected() {
+        return results().findings().stream()
                 .flatMap(finding -> finding.evidence().stream())
                 .filter(TransactionEvidence.class::isInstance)
                 .map(TransactionEvidence.class::cast)
@@ -112,17 +114,15 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
                 .orElse("");
     }
 
-    private static String findings(RunResults results) {
-        return results.findings().stream()
-                .filter(finding -> finding.decides(results.verdict()))
+    private String findings() {
+        String meaning = switch (results().verdict()) {
+            case VACUOUS -> "The run proves nothing: ";
+            case UNKNOWN -> "It is not known whether the store behaved correctly: ";
+            default -> "";
+        };
+        return results().findings().stream()
+                .filter(finding -> finding.decides(results().verdict()))
                 .map(finding -> finding.checker() + ": " + finding.summary())
-                .collect(Collectors.joining(
-                        "; ",
-                        switch (results.verdict()) {
-                            case VACUOUS -> "The run proves nothing: ";
-                            case UNKNOWN -> "It is not known whether the store behaved correctly: ";
-                            default -> "";
-                        },
-                        ""));
+                .collect(Collectors.joining("; ", meaning, ""));
     }
 }

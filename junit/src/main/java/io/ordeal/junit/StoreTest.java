@@ -1,6 +1,7 @@
 package io.ordeal.junit;
 
 import io.ordeal.harness.cluster.OpenCluster;
+import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.UserTest;
@@ -19,16 +20,15 @@ import io.ordeal.nemesis.schedule.ScheduledFault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.testcontainers.containers.GenericContainer;
 
 /**
  * A test of a store: what its clients do, under which faults, and for how long.
@@ -65,7 +65,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     }
 
     @SuppressWarnings("unchecked") // T is the class of this.
-    private T self() {
+    final T self() {
         return (T) this;
     }
 
@@ -159,70 +159,42 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
         return self();
     }
 
-    /** Makes the calls of a run. */
-    @FunctionalInterface
-    interface CallFactory<C> {
-
-        /**
-         * @param suffix for the names of objects, so that a run does not find those of an earlier one
-         * @param refusal whether an operation that ended with this exception has certainly had no effect
-         */
-        BlockingClients.Calls<C> make(String suffix, Predicate<Exception> refusal);
-    }
+    /**
+     * Returns what clients do in one run.
+     *
+     * @param suffix added to the names of objects, so that a run does not find those of an earlier one
+     * @param refusal whether an operation that ended with this exception has certainly had no effect
+     */
+    abstract BlockingClients.Calls<C> calls(String suffix, Predicate<Exception> refusal);
 
     /** @throws IllegalStateException if the containers cannot have these faults */
-    final Run perform(Duration time, Workload workload, CallFactory<C> calls) {
+    final Run perform(Duration time, Workload workload) {
         return ordeal.exclusively((deployment, number) -> {
-            var nodes = deployment.nodes();
-            BlockingClients.Opening<C> opening = name -> connector.connect(Objects.requireNonNull(nodes.get(name)));
-            BlockingClients.Routing routing = routing(nodes);
+            BlockingClients.Opening<C> opening = name -> connector.connect(ordeal.node(name));
             var timeline = new RealTimeline();
-            var connections = new BlockingClients<>(
-                    opening,
-                    routing,
-                    calls.make("-" + number, refusal),
-                    timeline,
-                    timeout.multipliedBy(3).dividedBy(4));
-            boolean powerFailures =
-                    faults.filter(chosen -> chosen.contains(FaultPackages.DISK)).isPresent();
+            Duration patience = timeout.multipliedBy(3).dividedBy(4);
+            var connections =
+                    new BlockingClients<>(opening, this::server, calls("-" + number, refusal), timeline, patience);
+            boolean powerFailures = faults.orElse(List.of()).contains(FaultPackages.DISK);
             var cluster = new ProcessTracker(deployment.attach(timeline, powerFailures), connections);
-            var ready =
-                    new ClientReadiness(observed(cluster, nodes), node -> close(opening.open(routing.server(node))));
-            return run(time, workload, nodes, ready, connections);
+            var ready = new ClientReadiness(
+                    observed(cluster), node -> BlockingClients.closeQuietly(opening.open(server(node))));
+            return run(time, workload, deployment, ready, connections);
         });
     }
 
-    private static void close(Object client) throws Exception {
-        if (client instanceof AutoCloseable open) {
-            open.close();
-        }
-    }
-
-    private BlockingClients.Routing routing(Map<NodeName, GenericContainer<?>> nodes) {
-        Registers.Server finder = server;
-        return finder == null
-                ? BlockingClients.Routing.NONE
-                : node -> {
-                    var found = new NodeName(finder.of(Objects.requireNonNull(nodes.get(node))));
-                    if (!nodes.containsKey(found)) {
-                        throw new IllegalArgumentException(
-                                "servedBy must name one of %s, not %s".formatted(nodes.keySet(), found));
-                    }
-                    return found;
-                };
+    /** Returns the node that serves the clients of another one. */
+    private NodeName server(NodeName node) throws Exception {
+        return server == null ? node : ordeal.named(server.of(ordeal.node(node)));
     }
 
     /** Without a question of its own, the node that serves the clients of others counts as their leader. */
-    private Cluster observed(Cluster cluster, Map<NodeName, GenericContainer<?>> nodes) {
+    private Cluster observed(Cluster cluster) {
         Registers.Leads question = leads;
-        Registers.Server finder = server;
         if (question != null) {
-            return new LeaderObserver(cluster, node -> question.leads(Objects.requireNonNull(nodes.get(node))));
+            return new LeaderObserver(cluster, node -> question.leads(ordeal.node(node)));
         }
-        return finder == null
-                ? cluster
-                : new LeaderObserver(
-                        cluster, node -> node.value().equals(finder.of(Objects.requireNonNull(nodes.get(node)))));
+        return server == null ? cluster : new LeaderObserver(cluster, node -> node.equals(server(node)));
     }
 
     /** Closes the cluster if it cannot have the faults of this test, if a setting is not valid, or if clients cannot connect. */
@@ -238,15 +210,15 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     }
 
     private TestPlan plan(Duration time, Workload workload, Cluster cluster) {
-        int nodes = cluster.nodes().size();
+
         TestPlan drawn = plan.cluster(ordeal.kind())
                 .system(Ordeal.test().map(UserTest::toString).orElse("containers"))
-                .nodes(nodes)
+                .nodes(cluster.nodes().size())
                 .workload(workload.name())
                 .timeLimit(time)
                 .opTimeout(timeout)
                 .seed(seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000)))
-                .faults(schedule.isPresent() ? List.of() : PossibleFaults.of(cluster, nodes, faults))
+                .faults(schedule.isPresent() ? List.of() : possibleFaults(cluster))
                 .build();
         TestPlan complete = BuildEnvironment.schedule()
                 .or(() -> schedule.map(given -> repeated(given, time)))
@@ -256,6 +228,20 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             ProgramSimulation.current().leave(complete.schedule().text());
         }
         return complete;
+    }
+
+    /**
+     * Returns the chosen packages without the faults that the cluster refuses; if none were chosen, all that it can have. Nothing connects a single node with others.
+     *
+     * <p>Faults of clocks belong to the default of several nodes. They find leases that are measured by a wall clock, which no other fault
+     * does, and accuse no correct store: 14 runs of 12 s with stores in Rust, Python, JavaScript and Ruby, with Redis and MariaDB stayed valid.
+     *
+     * @throws InvalidPlanException if the cluster refuses all faults of a chosen package
+     */
+    private List<FaultPackage> possibleFaults(Cluster cluster) {
+        List<FaultPackage> usual =
+                cluster.nodes().size() == 1 ? List.of(FaultPackages.KILL, FaultPackages.PAUSE) : FaultPackages.ALL;
+        return SupportedFaults.supported(faults.orElse(usual), faults.isEmpty(), cluster::refusal, _ -> {});
     }
 
     /** Repeats the faults as often as they all fit into the run, but has them at least once. */
@@ -272,25 +258,17 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     }
 
     private Run run(
-            Duration time,
-            Workload workload,
-            Map<NodeName, GenericContainer<?>> nodes,
-            Cluster cluster,
-            BlockingClients<C> connections) {
+            Duration time, Workload workload, Deployment deployment, Cluster cluster, BlockingClients<C> connections) {
         try {
             TestPlan complete = prepare(time, workload, cluster, connections);
             var runner = new Runner(BuildEnvironment.store(), _ -> {}, () -> connections.haveNeverWorked(FIRST_ANSWER));
-            return new Run(
-                    runner.run(
-                            complete,
-                            workload,
-                            folder -> new OpenCluster(
-                                    cluster,
-                                    _ -> connections,
-                                    List::of,
-                                    System::nanoTime,
-                                    () -> BuildEnvironment.keepLogs(nodes, folder))),
-                    connections.firstFailure());
+            Function<Path, OpenCluster> open = folder -> new OpenCluster(
+                    cluster,
+                    _ -> connections,
+                    List::of,
+                    System::nanoTime,
+                    () -> BuildEnvironment.keepLogs(deployment.nodes(), folder));
+            return new Run(runner.run(complete, workload, open), connections.firstFailure());
         } catch (InvalidPlanException e) {
             throw new IllegalStateException(e.getMessage(), e);
         } catch (IOException e) {

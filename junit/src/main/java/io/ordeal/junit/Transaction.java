@@ -1,27 +1,25 @@
 package io.ordeal.junit;
 
 import io.ordeal.harness.client.ListElements;
+import io.ordeal.harness.generate.ListAppend;
+import io.ordeal.histories.op.TransactionStep;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that a test has to perform in one transaction of its store. They read lists and append to them. */
 public final class Transaction {
 
-    private final List<Step> steps;
+    private final List<TransactionStep> steps;
+    private final String suffix;
     private final List<Supplier<List<Object>>> found = new ArrayList<>();
     private boolean performed;
 
-    /**
-     * @param key as the store knows it
-     * @param element to append; empty to read
-     */
-    record Step(String key, Optional<String> element) {}
-
-    Transaction(List<Step> steps) {
-        this.steps = List.copyOf(steps);
+    /** @param suffix added to the names of lists */
+    Transaction(List<TransactionStep> steps, String suffix) {
+        this.steps = steps;
+        this.suffix = suffix;
     }
 
     /** Reads a list within the transaction. */
@@ -48,11 +46,11 @@ public final class Transaction {
     public <E extends Exception> void run(Read<? extends E> read, Append<? extends E> append) throws E {
         performed = false;
         found.clear();
-        for (Step step : steps) {
-            if (step.element().isPresent()) {
-                append.append(step.key(), step.element().get());
+        for (TransactionStep step : steps) {
+            if (ListAppend.isRead(step)) {
+                found.add(elements(read.read(step.key() + suffix)));
             } else {
-                found.add(elements(read.read(step.key())));
+                append.append(step.key() + suffix, String.valueOf(step.value()));
             }
         }
         performed = true;

@@ -1,9 +1,11 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.real.BlockingClients;
 import io.ordeal.harness.workload.TransactionWorkload;
 import io.ordeal.histories.txn.ConsistencyModel;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.assertj.core.annotation.CheckReturnValue;
 import org.assertj.core.api.AssertProvider;
@@ -112,15 +114,16 @@ public final class Transactions<C> extends StoreTest<C, Transactions<C>> impleme
      */
     @CheckReturnValue
     public Run run(ConsistencyModel expected) {
-        Perform<C> body = operation;
-        if (body == null) {
+        if (operation == null) {
             throw new IllegalStateException(
                     "call perform before the assertion: clients need an operation that performs a transaction");
         }
-        return perform(
-                time,
-                new TransactionWorkload(expected),
-                (suffix, refusal) -> new TransactionCalls<>(body, suffix, refusal));
+        return perform(time, new TransactionWorkload(expected));
+    }
+
+    @Override
+    BlockingClients.Calls<C> calls(String suffix, Predicate<Exception> refusal) {
+        return new TransactionCalls<>(Objects.requireNonNull(operation), suffix, refusal);
     }
 
     /** Called by AssertJ's {@code assertThat}. */

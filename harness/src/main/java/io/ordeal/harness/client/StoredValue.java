@@ -1,7 +1,10 @@
 package io.ordeal.harness.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,5 +32,22 @@ public final class StoredValue {
     /** Returns the number that a text stands for. What no client wrote stays text, so that the checker reports it. */
     public static Object parse(String text) {
         return NUMBER.matcher(text).matches() ? (Object) Long.valueOf(text) : text;
+    }
+
+    /** Returns what a store calls an account. Accounts are the parts of one object, with whose name theirs begin. */
+    public static String account(String bank, @Nullable Object account) {
+        return bank + "-" + account;
+    }
+
+    /** Returns those of all balances that belong to a bank, by the names that its accounts have in a history. */
+    public static SortedMap<String, Object> balances(String bank, Map<String, ?> all) {
+        String prefix = account(bank, "");
+        var own = new TreeMap<String, Object>();
+        all.forEach((account, balance) -> {
+            if (account.startsWith(prefix)) {
+                own.put(account.substring(prefix.length()), parse(text(balance)));
+            }
+        });
+        return own;
     }
 }

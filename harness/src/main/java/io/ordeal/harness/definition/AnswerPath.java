@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.ordeal.harness.definition.YamlFields.YamlValue;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -15,7 +14,7 @@ import java.util.stream.StreamSupport;
  */
 public record AnswerPath(String text) {
 
-    private static final Pattern SYNTAX = Pattern.compile("(/([^/~]|~[01])*)*");
+    private static final String SYNTAX = "(/([^/~]|~[01])*)*";
     private static final String EACH = "/*";
 
     static List<AnswerPath> parse(YamlValue field) {
@@ -23,14 +22,10 @@ public record AnswerPath(String text) {
         if (paths.size() > 2) {
             throw field.problem("has more than two places; a pair has one for each of its values");
         }
-        for (YamlValue path : paths) {
-            if (!SYNTAX.matcher(path.text()).matches()) {
-                throw path.problem(
-                        "\"%s\" is not a JSON pointer; write /node/value for the field value in the field node"
-                                .formatted(path.text()));
-            }
-        }
-        return paths.stream().map(path -> new AnswerPath(path.text())).toList();
+        String what = "a JSON pointer; write /node/value for the field value in the field node";
+        return paths.stream()
+                .map(path -> new AnswerPath(path.text(SYNTAX, what)))
+                .toList();
     }
 
     /** Returns what is there; a missing node where nothing is. */

@@ -22,11 +22,7 @@ public record AnswerPattern(String status, Pattern body) {
     }
 
     static List<AnswerPattern> parse(YamlValue list) {
-        return list.elements().stream().map(AnswerPattern::one).toList();
-    }
-
-    private static AnswerPattern one(YamlValue value) {
-        return parse(value, value.text());
+        return list.elements().stream().map(each -> parse(each, each.text())).toList();
     }
 
     static AnswerPattern parse(YamlValue value, String text) {
@@ -53,12 +49,7 @@ public record AnswerPattern(String status, Pattern body) {
     }
 
     boolean matches(Answered answer) {
-        String code = String.valueOf(answer.status());
-        for (int i = 0; i < status.length(); i++) {
-            if (Character.isDigit(status.charAt(i)) && status.charAt(i) != code.charAt(i)) {
-                return false;
-            }
-        }
-        return body.matcher(answer.body().strip()).matches();
+        return String.valueOf(answer.status()).matches(status.replace('x', '.').replace('X', '.'))
+                && body.matcher(answer.body().strip()).matches();
     }
 }

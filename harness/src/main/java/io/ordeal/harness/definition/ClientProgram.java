@@ -1,6 +1,7 @@
 package io.ordeal.harness.definition;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,21 +21,12 @@ public record ClientProgram(List<Template> command, boolean swaps) implements St
             .toList();
 
     static ClientProgram parse(YamlFields fields, List<Template> command) {
-        return new ClientProgram(
-                command,
-                fields.find("cas")
-                        .filter(value ->
-                                value.isTrue("does the client, which performs all operations, also compare and set?"))
-                        .isPresent());
+        String question = "does the client, which performs all operations, also compare and set?";
+        return new ClientProgram(command, fields.flag("cas", question, false));
     }
 
     @Override
-    public boolean has(StoreOperation operation) {
-        return swaps || !operation.field().equals("cas");
-    }
-
-    @Override
-    public String remedy(StoreOperation operation) {
-        return "add cas: true";
+    public Optional<String> lack(StoreOperation operation) {
+        return Optional.of("add cas: true").filter(_ -> !swaps && operation.equals(StoreOperation.CAS));
     }
 }

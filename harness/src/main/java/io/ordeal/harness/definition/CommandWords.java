@@ -1,50 +1,44 @@
 package io.ordeal.harness.definition;
 
 import io.ordeal.harness.definition.YamlFields.YamlValue;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Splits a command into words, with the quotes of a shell, but without its operators. */
 final class CommandWords {
 
     private static final List<String> OPERATORS = List.of("&&", "||", "|", ";", "&", ">", "<", ">>", "2>&1");
 
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
+
+    /** A word, or else a quote that is not closed. */
+    private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|" + QUOTED + ")++|(?<open>\\S)");
+
     private CommandWords() {}
 
-    static List<String> split(YamlValue command) {
-        var words = new ArrayList<String>();
-        var word = new StringBuilder();
-        char quote = 0;
-        boolean begun = false;
-        for (char next : command.text().toCharArray()) {
-            if (quote != 0) {
-                if (next == quote) {
-                    quote = 0;
-                } else {
-                    word.append(next);
-                }
-            } else if (next == '"' || next == '\'') {
-                quote = next;
-                begun = true;
-            } else if (!Character.isWhitespace(next)) {
-                word.append(next);
-                begun = true;
-            } else if (begun) {
-                words.add(word.toString());
-                word.setLength(0);
-                begun = false;
-            }
+    /** A text is split into words as a shell does it; a list has them already. */
+    static List<Template> parse(YamlValue command, List<String> names) {
+        if (!command.isText()) {
+            return command.elements().stream()
+                    .map(word -> Template.parse(word, names))
+                    .toList();
         }
-        if (quote != 0) {
-            throw command.problem("a quote " + quote + " is not closed");
+        return WORD.matcher(command.text())
+                .results()
+                .map(word -> Template.parse(command, unquoted(command, word), names))
+                .toList();
+    }
+
+    private static String unquoted(YamlValue command, MatchResult found) {
+        if (found.group("open") != null) {
+            throw command.problem("a quote " + found.group() + " is not closed");
         }
-        if (begun) {
-            words.add(word.toString());
-        }
-        words.stream().filter(OPERATORS::contains).findFirst().ifPresent(operator -> {
+        String word = QUOTED.matcher(found.group()).replaceAll("$1$2");
+        if (OPERATORS.contains(word)) {
             throw command.problem(
-                    "no shell runs it, which %s needs; write it as a list: [sh, -c, '...']".formatted(operator));
-        });
-        return words;
+                    "no shell runs it, which %s needs; write it as a list: [sh, -c, '...']".formatted(word));
+        }
+        return word;
     }
 }

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * SQL statements for operations, each of which is a transaction.
@@ -44,7 +43,7 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
         usual(url.text()).ifPresent(usual -> add(usual, statements));
         return new Database(
                 Template.parse(url, ofNode),
-                drivers.elements().stream().map(YamlValue::text).toList(),
+                drivers.texts(),
                 fields.find("isolation").map(Database::isolation).orElse(Connection.TRANSACTION_SERIALIZABLE),
                 statements);
     }
@@ -56,9 +55,8 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
             case "repeatable read" -> Connection.TRANSACTION_REPEATABLE_READ;
             case "serializable" -> Connection.TRANSACTION_SERIALIZABLE;
             default ->
-                throw value.problem(
-                        "\"%s\" is not an isolation level; write read-uncommitted, read-committed, repeatable-read or serializable"
-                                .formatted(value.text()));
+                throw value.isNot(
+                        "an isolation level; write read-uncommitted, read-committed, repeatable-read or serializable");
         };
     }
 
@@ -79,28 +77,15 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
 
     /** @param all the fields of a file; what {@code statements} has already stays */
     private static void add(YamlFields all, SortedMap<String, List<Template>> statements) {
-        addSection(StoreOperation.KEYS, all, statements);
-        for (String data : StoreOperation.sections()) {
-            all.find(data)
-                    .ifPresent(section -> addSection(
-                            data,
-                            section.fields()
-                                    .only(Stream.concat(
-                                                    Stream.of(SETUP),
-                                                    StoreOperation.of(data).stream()
-                                                            .map(StoreOperation::name))
-                                            .toList()),
-                            statements));
-        }
-    }
-
-    private static void addSection(String data, YamlFields section, SortedMap<String, List<Template>> statements) {
-        section.find(SETUP)
-                .ifPresent(field -> statements.putIfAbsent(setup(data), templates(field, List.of(), List.of())));
-        for (StoreOperation operation : StoreOperation.of(data)) {
-            section.find(operation.name())
-                    .ifPresent(field -> statements.putIfAbsent(
-                            operation.field(), templates(field, operation.arguments(), operation.placeholders())));
+        for (StoreOperation operation : StoreOperation.ALL) {
+            StoreOperation.section(all, operation.data(), SETUP).ifPresent(section -> {
+                section.find(SETUP)
+                        .ifPresent(field -> statements.putIfAbsent(
+                                setup(operation.data()), templates(field, List.of(), List.of())));
+                section.find(operation.name())
+                        .ifPresent(field -> statements.putIfAbsent(
+                                operation.field(), templates(field, operation.arguments(), operation.placeholders())));
+            });
         }
     }
 
@@ -127,15 +112,9 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
     }
 
     @Override
-    public boolean has(StoreOperation operation) {
-        return statements.containsKey(operation.field());
-    }
-
-    @Override
-    public String remedy(StoreOperation operation) {
-        return "add an SQL statement with $%s%s"
-                .formatted(
-                        String.join(", $", operation.arguments()),
-                        operation.data().equals(StoreOperation.KEYS) ? "" : " under `%s:`".formatted(operation.data()));
+    public Optional<String> lack(StoreOperation operation) {
+        return Optional.of(
+                        "add an SQL statement with $" + String.join(", $", operation.arguments()) + operation.place())
+                .filter(_ -> !statements.containsKey(operation.field()));
     }
 }

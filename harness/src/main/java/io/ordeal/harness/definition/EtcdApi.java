@@ -1,7 +1,5 @@
 package io.ordeal.harness.definition;
 
-import static java.util.stream.Collectors.joining;
-
 import io.ordeal.harness.plan.TestPlan;
 import java.util.stream.Stream;
 
@@ -21,10 +19,8 @@ public enum EtcdApi implements StoreAccess {
         return Stream.of(values())
                 .filter(api -> api.text.equals(value.text()))
                 .findFirst()
-                .orElseThrow(() -> value.problem("unknown API \"%s\"; those that need no description are %s"
-                        .formatted(
-                                value.text(),
-                                Stream.of(values()).map(api -> api.text).collect(joining(" and ")))));
+                .orElseThrow(() -> value.problem("unknown API \"%s\"; those that need no description are %s and %s"
+                        .formatted(value.text(), V2.text, V3.text)));
     }
 
     /** Returns whether clients use the API v3 in a run: a system of its name does, and stores whose description says so. */
@@ -32,16 +28,5 @@ public enum EtcdApi implements StoreAccess {
         return plan.definition().isEmpty()
                 ? plan.system().equals(V3.text)
                 : StoreDefinition.parse(plan.definition()).access() == V3;
-    }
-
-    @Override
-    public boolean has(StoreOperation operation) {
-        return true;
-    }
-
-    /** @throws IllegalStateException always, since nothing is missing */
-    @Override
-    public String remedy(StoreOperation operation) {
-        throw new IllegalStateException(operation.field());
     }
 }

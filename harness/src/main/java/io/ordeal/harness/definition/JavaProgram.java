@@ -3,7 +3,6 @@ package io.ordeal.harness.definition;
 import io.ordeal.harness.definition.YamlFields.YamlValue;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * How a node of a store in Java is started in a simulation.
@@ -24,27 +23,16 @@ public record JavaProgram(
 
     static JavaProgram parse(YamlValue value) {
         YamlFields fields = value.fields().only(List.of("jars", "main", "arguments", "properties", "files"));
+        String jars =
+                "what the program consists of, such as jars: [target/classes, org.apache.zookeeper:zookeeper:3.9.4]";
         return new JavaProgram(
-                fields
-                        .get(
-                                "jars",
-                                "what the program consists of, such as jars: [target/classes, org.apache.zookeeper:zookeeper:3.9.4]")
-                        .elements()
-                        .stream()
-                        .map(YamlValue::text)
-                        .toList(),
+                fields.get("jars", jars).texts(),
                 fields.get("main", "the class that is started, such as main: shop.Server")
                         .text(),
                 fields.find("arguments")
-                        .map(words -> StoreDefinition.command(words, NAMES))
+                        .map(words -> CommandWords.parse(words, NAMES))
                         .orElse(List.of()),
-                templates(fields, "properties"),
-                templates(fields, "files"));
-    }
-
-    private static SortedMap<String, Template> templates(YamlFields fields, String name) {
-        return fields.find(name)
-                .map(value -> StoreDefinition.templates(value, NAMES))
-                .orElseGet(TreeMap::new);
+                fields.templates("properties", NAMES),
+                fields.templates("files", NAMES));
     }
 }

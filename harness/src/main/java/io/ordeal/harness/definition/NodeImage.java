@@ -50,11 +50,4 @@ public record NodeImage(String name, boolean isFolder) {
                         .text(),
                 true);
     }
-
-    /** Returns whether nodes can return to an earlier version. */
-    static boolean canDowngrade(YamlFields fields) {
-        return fields.find("downgrades")
-                .filter(value -> !value.isTrue("can a node return to an earlier version?"))
-                .isEmpty();
-    }
 }

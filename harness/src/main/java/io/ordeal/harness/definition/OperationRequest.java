@@ -74,23 +74,20 @@ public record OperationRequest(
             YamlValue field, List<String> required, List<String> names, List<String> meanings) {
         YamlFields fields = field.isText()
                 ? YamlFields.of(field.line(), "request", field)
-                : field.fields().only(known(meanings));
+                : field.fields()
+                        .only(Stream.concat(Stream.of("request", "headers"), meanings.stream())
+                                .toList());
         YamlValue request = fields.get("request", "the method and the path, such as GET /keys/$key");
         String[] parts = request.text().split("\\s+", 3);
         if (parts.length < 2
                 || !METHOD.matcher(parts[0]).matches()
                 || !TARGET.matcher(parts[1]).matches()) {
-            throw request.problem(
-                    "\"%s\" is not a request; write the method, the path and, if there is one, the body, such as PUT /keys/$key $value"
-                            .formatted(request.text()));
+            throw request.isNot(
+                    "a request; write the method, the path and, if there is one, the body, such as PUT /keys/$key $value");
         }
         Template.parse(request, names).requireAll(request, required);
         var headers = new TreeMap<String, Template>();
-        fields.find("headers")
-                .ifPresent(all -> all.fields()
-                        .all()
-                        .forEach((name, value) ->
-                                headers.put(name.toLowerCase(Locale.ROOT), Template.parse(value, names))));
+        fields.templates("headers", names).forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
         return new OperationRequest(
                 request.line(),
                 parts[0],
@@ -101,12 +98,6 @@ public record OperationRequest(
                 patterns(fields, "ok", "2xx"),
                 patterns(fields, "absent", "404"),
                 fields.find("refused").map(AnswerPattern::parse).orElse(List.of()));
-    }
-
-    private static List<String> known(List<String> meanings) {
-        var known = new ArrayList<>(List.of("request", "headers"));
-        known.addAll(meanings);
-        return known;
     }
 
     private static List<AnswerPattern> patterns(YamlFields fields, String name, String usual) {

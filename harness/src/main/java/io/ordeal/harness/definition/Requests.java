@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * HTTP requests, one for each operation.
@@ -26,18 +25,19 @@ public record Requests(
     /** Without another kind of data, the store has keys. */
     static Requests parse(YamlFields fields) {
         var operations = new TreeMap<String, OperationRequest>();
-        for (String data : StoreOperation.sections()) {
-            if (!data.equals(StoreOperation.TRANSACTIONS)) {
-                fields.find(data).ifPresent(section -> operations.putAll(section(data, section.fields())));
+        for (StoreOperation operation : StoreOperation.ALL) {
+            if (!operation.data().equals(StoreOperation.TRANSACTIONS)) {
+                section(fields, operation.data())
+                        .flatMap(section -> section.find(operation.name()))
+                        .ifPresent(
+                                field -> operations.put(operation.field(), OperationRequest.parse(field, operation)));
             }
         }
-        if (operations.isEmpty()
-                || fields.find("read").isPresent()
-                || fields.find("write").isPresent()) {
+        boolean hasOtherData = operations.keySet().stream().anyMatch(field -> field.contains("."));
+        if (!hasOtherData || operations.containsKey("read") || operations.containsKey("write")) {
             fields.get("read", "the request that reads a key, such as read: GET /keys/$key");
             fields.get("write", "the request that writes a key, such as write: PUT /keys/$key $value");
         }
-        operations.putAll(parse(StoreOperation.KEYS, fields));
         return new Requests(
                 fields.find("not-leader").map(AnswerPattern::parse).orElse(List.of()),
                 operations,
@@ -46,21 +46,10 @@ public record Requests(
                         .map(OperationRequest::acknowledgement));
     }
 
-    private static SortedMap<String, OperationRequest> section(String data, YamlFields fields) {
-        Stream<String> known = StoreOperation.of(data).stream().map(StoreOperation::name);
-        return parse(
-                data,
-                fields.only(Stream.concat(known, Stream.of(ACKNOWLEDGE).filter(_ -> data.equals(QUEUE)))
-                        .toList()));
-    }
-
-    private static SortedMap<String, OperationRequest> parse(String data, YamlFields fields) {
-        var requests = new TreeMap<String, OperationRequest>();
-        for (StoreOperation operation : StoreOperation.of(data)) {
-            fields.find(operation.name())
-                    .ifPresent(field -> requests.put(operation.field(), OperationRequest.parse(field, operation)));
-        }
-        return requests;
+    private static Optional<YamlFields> section(YamlFields file, String data) {
+        return data.equals(QUEUE)
+                ? StoreOperation.section(file, data, ACKNOWLEDGE)
+                : StoreOperation.section(file, data);
     }
 
     /** Returns the request for an operation that the file has. */
@@ -69,19 +58,10 @@ public record Requests(
     }
 
     @Override
-    public boolean has(StoreOperation operation) {
-        return operations.containsKey(operation.field());
-    }
-
-    @Override
-    public String remedy(StoreOperation operation) {
-        return operation.data().equals(StoreOperation.TRANSACTIONS)
+    public Optional<String> lack(StoreOperation operation) {
+        String remedy = operation.data().equals(StoreOperation.TRANSACTIONS)
                 ? "a request cannot be a transaction, but a `client:` can"
-                : "add it%s, such as `%s`"
-                        .formatted(
-                                operation.data().equals(StoreOperation.KEYS)
-                                        ? ""
-                                        : " under `" + operation.data() + ":`",
-                                operation.example());
+                : "add it%s, such as `%s`".formatted(operation.place(), operation.example());
+        return Optional.of(remedy).filter(_ -> !operations.containsKey(operation.field()));
     }
 }

@@ -90,22 +90,16 @@ public record StoreDefinition(
         StoreAccess access = access(fields);
         return new StoreDefinition(
                 versions,
-                NodeImage.canDowngrade(fields),
+                fields.flag("downgrades", "can a node return to an earlier version?", true),
                 java,
-                fields.find("command").map(value -> command(value, OF_CLUSTER)).orElse(List.of()),
-                fields.find("environment")
-                        .map(value -> templates(value, OF_CLUSTER))
-                        .orElseGet(TreeMap::new),
+                fields.find("command")
+                        .map(value -> CommandWords.parse(value, OF_CLUSTER))
+                        .orElse(List.of()),
+                fields.templates("environment", OF_CLUSTER),
                 fields.find("data").map(StoreDefinition::folder),
                 port(fields.get("port", "the port on which a node serves clients, such as port: 8080")),
                 fields.find("peer").map(value -> Template.parse(value, OF_NODE)).orElse(new Template("$host:$port")),
-                fields.find("ready")
-                        .map(StoreDefinition::path)
-                        .orElseGet(() -> access instanceof Requests requests
-                                ? Stream.ofNullable(requests.operations().get("read"))
-                                        .map(read -> read.target().fill(ANY_KEY))
-                                        .collect(joining())
-                                : ""),
+                ready(fields, access),
                 fields.find("leader").map(LeaderSign::parse),
                 access);
     }
@@ -113,17 +107,15 @@ public record StoreDefinition(
     private static StoreAccess access(YamlFields fields) {
         Optional<YamlValue> api = fields.find("api");
         if (api.isPresent()) {
-            refuse(fields, "there is an api, which has all operations; remove one of them", ClientProgram.NEVER);
-            refuse(
-                    fields,
-                    "there is an api, which has all operations; remove one of them",
-                    List.of("cas", "client", "jdbc"));
+            String why = "there is an api, which has all operations; remove one of them";
+            refuse(fields, why, ClientProgram.NEVER);
+            refuse(fields, why, List.of("cas", "client", "jdbc"));
             return EtcdApi.parse(api.get());
         }
         Optional<YamlValue> client = fields.find("client");
         if (client.isPresent()) {
             refuse(fields, "there is a client, which performs all operations; remove one of them", ClientProgram.NEVER);
-            return ClientProgram.parse(fields, command(client.get(), OF_NODE));
+            return ClientProgram.parse(fields, CommandWords.parse(client.get(), OF_NODE));
         }
         if (fields.find("jdbc").isPresent()) {
             refuse(
@@ -146,51 +138,28 @@ public record StoreDefinition(
     }
 
     private static int port(YamlValue value) {
-        if (value.text().matches("[0-9]{1,5}")) {
-            int port = Integer.parseInt(value.text());
-            if (port >= 1 && port <= 65_535) {
-                return port;
-            }
+        int port = value.text().matches("[0-9]{1,5}") ? Integer.parseInt(value.text()) : 0;
+        if (port < 1 || port > 65_535) {
+            throw value.isNot("a port; write the one inside the container, such as 8080");
         }
-        throw value.problem(
-                "\"%s\" is not a port; write the one inside the container, such as 8080".formatted(value.text()));
+        return port;
     }
 
     private static String folder(YamlValue value) {
-        if (value.text().matches("(/[^/:'\\s]+)+")) {
-            return value.text();
-        }
-        throw value.problem("\"%s\" is not a folder in the container; write its whole path, such as /var/lib/shop"
-                .formatted(value.text()));
+        return value.text("(/[^/:'\\s]+)+", "a folder in the container; write its whole path, such as /var/lib/shop");
     }
 
-    private static String path(YamlValue value) {
-        if (value.text().matches("/[!-~]*")) {
-            return value.text();
-        }
-        throw value.problem(
-                "\"%s\" is not a path; write one that a node answers, such as /health".formatted(value.text()));
-    }
-
-    static SortedMap<String, Template> templates(YamlValue value, List<String> names) {
-        var templates = new TreeMap<String, Template>();
-        value.fields().all().forEach((name, each) -> templates.put(name, Template.parse(each, names)));
-        return templates;
+    /** Returns the path that tells whether a node is ready. */
+    private static String ready(YamlFields fields, StoreAccess access) {
+        OperationRequest read =
+                access instanceof Requests requests ? requests.operations().get("read") : null;
+        return fields.find("ready")
+                .map(value -> value.text("/[!-~]*", "a path; write one that a node answers, such as /health"))
+                .orElse(read == null ? "" : read.target().fill(ANY_KEY));
     }
 
     /** Returns whether it has an image, and so runs in containers. */
     public boolean isInContainers() {
         return !versions.isEmpty();
-    }
-
-    /** A text is split into words as a shell does it; a list has them already. */
-    static List<Template> command(YamlValue value, List<String> names) {
-        return value.isText()
-                ? CommandWords.split(value).stream()
-                        .map(word -> Template.parse(value, word, names))
-                        .toList()
-                : value.elements().stream()
-                        .map(word -> Template.parse(word, names))
-                        .toList();
     }
 }

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.client.ListElements;
 import io.ordeal.harness.client.StoredValue;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,11 +34,14 @@ public record StoreOperation(
     /** A number that tells the clients of a lock apart. */
     private static final String CLIENT = "client";
 
+    public static final StoreOperation CAS =
+            changes(KEYS, "cas", KEY, "old", "value").refused("the key does not hold $old");
+
     /** To describe another one, add a line. */
     public static final List<StoreOperation> ALL = List.of(
             reads(KEYS, "read", Answer.VALUE, KEY),
             changes(KEYS, "write", KEY, "value"),
-            changes(KEYS, "cas", KEY, "old", "value").refused("the key does not hold $old"),
+            CAS,
             changes("queue", "enqueue", KEY, "value"),
             changes("queue", "dequeue", KEY).finds(Answer.TAKEN),
             reads("queue", "read", Answer.ELEMENTS, KEY),
@@ -123,6 +126,24 @@ public record StoreOperation(
                 .toList();
     }
 
+    /**
+     * Returns the fields of a file that describe the operations on a kind of data; empty if it has none for it.
+     *
+     * @param others names that they may have beside those of operations
+     */
+    static Optional<YamlFields> section(YamlFields file, String data, String... others) {
+        List<String> known = Stream.concat(of(data).stream().map(StoreOperation::name), Stream.of(others))
+                .toList();
+        return data.equals(KEYS)
+                ? Optional.of(file)
+                : file.find(data).map(section -> section.fields().only(known));
+    }
+
+    /** Returns where a file describes it, as a part of a sentence; nothing for the fields of the file itself. */
+    String place() {
+        return data.equals(KEYS) ? "" : " under `" + data + ":`";
+    }
+
     /** Returns the field of a file that describes it, such as {@code queue.enqueue}. */
     public String field() {
         return data.equals(KEYS) ? name : data + "." + name;
@@ -158,7 +179,7 @@ public record StoreOperation(
     }
 
     /**
-     * Returns a value for each placeholder. Accounts are the parts of one object, with whose name theirs begin.
+     * Returns a value for each placeholder.
      *
      * @param key name of the object
      * @param value with which the operation is invoked: a list if it has several arguments
@@ -174,7 +195,7 @@ public record StoreOperation(
                 : Stream.ofNullable(value).toList();
         for (int i = 0; i < names.size(); i++) {
             Object each = given.get(i);
-            values.put(names.get(i), each instanceof String account ? key + "-" + account : each);
+            values.put(names.get(i), each instanceof String ? StoredValue.account(key, each) : each);
         }
         return values;
     }
@@ -198,7 +219,7 @@ public record StoreOperation(
                         .flatMap(row -> ListElements.of(row.getFirst()).stream())
                         .toList()));
             case ENTRIES -> pairs(rows).map(Found::new);
-            case BALANCES -> pairs(rows).map(pairs -> new Found(balances(key + "-", pairs)));
+            case BALANCES -> pairs(rows).map(pairs -> new Found(StoredValue.balances(key, byFirst(pairs))));
         };
     }
 
@@ -206,27 +227,17 @@ public record StoreOperation(
     public record Found(@Nullable Object value) {}
 
     private static Optional<List<List<Object>>> pairs(List<List<@Nullable Object>> rows) {
-        var pairs = new ArrayList<List<Object>>();
-        for (List<@Nullable Object> row : rows) {
-            List<Object> pair = row.stream()
-                    .flatMap(each -> Stream.ofNullable(StoredValue.of(each)))
-                    .toList();
-            if (pair.size() != 2) {
-                return Optional.empty();
-            }
-            pairs.add(pair);
-        }
-        return Optional.of(List.copyOf(pairs));
+        List<List<Object>> pairs = rows.stream()
+                .map(row -> row.stream()
+                        .flatMap(each -> Stream.ofNullable(StoredValue.of(each)))
+                        .toList())
+                .toList();
+        return Optional.of(pairs).filter(_ -> pairs.stream().allMatch(pair -> pair.size() == 2));
     }
 
-    private static SortedMap<String, Object> balances(String prefix, List<List<Object>> pairs) {
-        var balances = new TreeMap<String, Object>();
-        for (List<Object> pair : pairs) {
-            String account = String.valueOf(pair.getFirst());
-            if (account.startsWith(prefix)) {
-                balances.put(account.substring(prefix.length()), pair.getLast());
-            }
-        }
-        return balances;
+    private static Map<String, Object> byFirst(List<List<Object>> pairs) {
+        var all = new TreeMap<String, Object>();
+        pairs.forEach(pair -> all.put(String.valueOf(pair.getFirst()), pair.getLast()));
+        return all;
     }
 }

@@ -4,7 +4,6 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,13 +67,17 @@ final class YamlFields {
                             : "must be a text; put it in quotes if it begins with one of { [ & * or has a colon and a space");
         }
 
-        /** @param question that it answers */
-        boolean isTrue(String question) {
-            return switch (text()) {
-                case "true" -> true;
-                case "false" -> false;
-                case String other -> throw problem("\"%s\" is neither true nor false: %s".formatted(other, question));
-            };
+        /** Returns a text that has to match an expression; {@code what} is as for {@link #isNot}. */
+        String text(String expression, String what) {
+            if (!text().matches(expression)) {
+                throw isNot(what);
+            }
+            return text();
+        }
+
+        /** @param what such as {@code a port; write 8080} */
+        InvalidPlanException isNot(String what) {
+            return problem("\"%s\" is not %s".formatted(text(), what));
         }
 
         /** Returns the elements of a list; a text is a list of one. */
@@ -84,6 +87,10 @@ final class YamlFields {
                             .map(each -> new YamlValue(name, each))
                             .toList()
                     : List.of(this);
+        }
+
+        List<String> texts() {
+            return elements().stream().map(YamlValue::text).toList();
         }
 
         YamlFields fields() {
@@ -153,10 +160,6 @@ final class YamlFields {
         return this;
     }
 
-    Map<String, YamlValue> all() {
-        return Collections.unmodifiableMap(fields);
-    }
-
     Optional<YamlValue> find(String name) {
         return Optional.ofNullable(fields.get(name));
     }
@@ -164,5 +167,27 @@ final class YamlFields {
     /** @param purpose what the field is for, with an example */
     YamlValue get(String name, String purpose) {
         return find(name).orElseThrow(() -> YamlValue.problem(line, "%s is missing: %s".formatted(name, purpose)));
+    }
+
+    /** @param question that the field answers */
+    boolean flag(String name, String question, boolean usual) {
+        return find(name)
+                .map(value -> switch (value.text()) {
+                    case "true" -> true;
+                    case "false" -> false;
+                    case String other ->
+                        throw value.problem("\"%s\" is neither true nor false: %s".formatted(other, question));
+                })
+                .orElse(usual);
+    }
+
+    /** Returns the templates in the fields of a field; none if it is not there. */
+    SortedMap<String, Template> templates(String name, List<String> placeholders) {
+        var templates = new TreeMap<String, Template>();
+        find(name)
+                .ifPresent(value -> value.fields()
+                        .fields
+                        .forEach((key, each) -> templates.put(key, Template.parse(each, placeholders))));
+        return templates;
     }
 }

@@ -30,16 +30,6 @@ public final class Context {
         this(now, processes, all, free, ThreadSet.NONE, seed);
     }
 
-    /**
-     * The same by its processes.
-     *
-     * @param threads number of all threads
-     * @param free processes that have no pending operation
-     */
-    public Context(long now, int threads, List<Long> free, long seed) {
-        this(now, processes(threads, free), ThreadSet.upTo(threads), threads(threads, free), seed);
-    }
-
     private Context(long now, long[] processes, ThreadSet among, ThreadSet free, ThreadSet elsewhere, long seed) {
         this.now = now;
         this.processes = processes;
@@ -47,17 +37,6 @@ public final class Context {
         this.free = free;
         this.elsewhere = elsewhere;
         this.seed = seed;
-    }
-
-    private static long[] processes(int threads, List<Long> free) {
-        var processes = new long[threads];
-        free.forEach(process -> processes[(int) (process % threads)] = process);
-        return processes;
-    }
-
-    private static ThreadSet threads(int threads, List<Long> free) {
-        return ThreadSet.of(
-                free.stream().map(process -> (int) (process % threads)).toList());
     }
 
     /** Nanoseconds since the run began. */

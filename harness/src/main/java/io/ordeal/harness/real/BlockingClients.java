@@ -157,14 +157,9 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
                 .filter(client -> !client.isConnected())
                 .map(client -> client.node.value())
                 .collect(Collectors.joining(" "));
-        Optional<Exception> thrown = firstFailure();
-        return new IllegalStateException(
-                "No client connected to %s within %s s%s"
-                        .formatted(
-                                nodes,
-                                limit.toSeconds(),
-                                thrown.map(e -> ": " + e).orElse("")),
-                thrown.orElse(null));
+        Exception thrown = firstFailure.get();
+        String what = "No client connected to %s within %s s".formatted(nodes, limit.toSeconds());
+        return new IllegalStateException(thrown == null ? what : what + ": " + thrown, thrown);
     }
 
     @Override
@@ -287,6 +282,17 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
         }
     }
 
+    /** Closes a client if it can be closed. */
+    public static void closeQuietly(Object client) {
+        if (client instanceof AutoCloseable closeable) {
+            try {
+                closeable.close();
+            } catch (Exception e) {
+                // The connection was broken.
+            }
+        }
+    }
+
     private static End refused(Op op, String why) {
         return new End(Result.fail(op.value(), why), State.REFUSED, Optional.empty());
     }
@@ -356,10 +362,8 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             try {
                 Result result = calls.perform(open.client(), op);
                 hasWorked = true;
-                return new End(
-                        result,
-                        State.CONNECTED,
-                        Optional.of(new Responder(open.server().value(), OptionalLong.empty())));
+                var responder = new Responder(open.server().value(), OptionalLong.empty());
+                return new End(result, State.CONNECTED, Optional.of(responder));
             } catch (Exception e) {
                 firstFailure.compareAndSet(null, e);
                 return calls.reads(op) || calls.isRefusal(e)
@@ -374,23 +378,12 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             Thread.startVirtualThread(() -> {
                 try {
                     if (thread.awaitTermination(LAST_CALL_SECONDS, TimeUnit.SECONDS)) {
-                        closeClient();
+                        Optional.ofNullable(opened).map(Opened::client).ifPresent(BlockingClients::closeQuietly);
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             });
-        }
-
-        private void closeClient() {
-            Opened<C> open = opened;
-            if (open != null && open.client() instanceof AutoCloseable closeable) {
-                try {
-                    closeable.close();
-                } catch (Exception e) {
-                    // The connection was broken.
-                }
-            }
         }
     }
 }

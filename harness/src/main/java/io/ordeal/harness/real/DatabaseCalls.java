@@ -15,16 +15,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Performs operations by the SQL statements that a user has described, each operation in a transaction of its own. */
 public record DatabaseCalls(Database database, Workload workload) implements BlockingClients.Calls<Connection> {
-
-    private static final String READ = "r";
 
     /** An operation was not committed, and never will be. */
     private static final class NotCommitted extends Exception {
@@ -49,50 +48,45 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
 
     @Override
     public Result perform(Connection connection, Op op) throws Exception {
-        return JdbcTransaction.perform(
-                connection,
-                op,
-                () -> {
-                    try {
-                        Result result = op.f().equals(ListAppend.F) ? steps(connection, op) : one(connection, op);
-                        return () -> result;
-                    } catch (SQLException e) {
-                        throw new NotCommitted(e);
-                    }
-                },
-                this::isRefusal);
+        Callable<Supplier<Result>> statements = () -> {
+            try {
+                Result result = op.f().equals(ListAppend.F) ? steps(connection, op) : one(connection, op);
+                return () -> result;
+            } catch (SQLException e) {
+                throw new NotCommitted(e);
+            }
+        };
+        return JdbcTransaction.perform(connection, op, statements, this::isRefusal);
     }
 
     private Result one(Connection connection, Op op) throws SQLException, NotCommitted {
-        StoreOperation operation = DescribedWorkloads.operation(workload, op);
         var keyed = KeyedValue.of(op.value());
+        return Result.ok(keyed.with(perform(connection, op, DescribedWorkloads.operation(workload, op), keyed))
+                .pair());
+    }
+
+    private Result steps(Connection connection, Op op) throws SQLException, NotCommitted {
+        var lists = new ArrayList<@Nullable Object>();
+        for (TransactionStep step : TransactionStep.allOf(op.value())) {
+            var keyed = new KeyedValue(String.valueOf(step.key()), step.value());
+            Object found = perform(connection, op, DescribedWorkloads.operation(step), keyed);
+            if (ListAppend.isRead(step)) {
+                lists.add(found);
+            }
+        }
+        return Result.ok(ListAppend.completed(op, lists));
+    }
+
+    /** Returns the value with which an operation on one object completes. */
+    private @Nullable Object perform(Connection connection, Op op, StoreOperation operation, KeyedValue keyed)
+            throws SQLException, NotCommitted {
         var rows = rows(connection, operation, operation.values(op.process(), keyed.key(), keyed.value()));
         return operation.answer() == StoreOperation.Answer.NONE
-                ? Result.ok(op.value())
-                : Result.ok(keyed.with(found(operation, keyed.key(), rows)).pair());
-    }
-
-    /** The value of the completion has the steps, each read with what it has found. */
-    private Result steps(Connection connection, Op op) throws SQLException, NotCommitted {
-        var completed = new ArrayList<List<@Nullable Object>>();
-        for (TransactionStep step : TransactionStep.allOf(op.value())) {
-            String key = String.valueOf(step.key());
-            boolean reads = READ.equals(step.f());
-            StoreOperation operation =
-                    DescribedWorkloads.operation(workload, op, reads ? "read" : String.valueOf(step.f()));
-            var rows = rows(connection, operation, operation.values(op.process(), key, step.value()));
-            completed.add(Collections.unmodifiableList(Arrays.<@Nullable Object>asList(
-                    step.f(), step.key(), reads ? found(operation, key, rows) : step.value())));
-        }
-        return Result.ok(List.copyOf(completed));
-    }
-
-    private static @Nullable Object found(StoreOperation operation, String key, List<List<@Nullable Object>> rows)
-            throws NotCommitted {
-        return operation
-                .found(key, rows)
-                .orElseThrow(() -> new NotCommitted("not what %s finds: %s".formatted(operation.field(), rows)))
-                .value();
+                ? keyed.value()
+                : operation
+                        .found(keyed.key(), rows)
+                        .orElseThrow(() -> new NotCommitted("not what %s finds: %s".formatted(operation.field(), rows)))
+                        .value();
     }
 
     /** Returns the rows that the last query finds. A statement that finds or changes none ends the operation. */
@@ -135,7 +129,7 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
     @Override
     public boolean reads(Op op) {
         return op.f().equals(ListAppend.F)
-                ? TransactionStep.allOf(op.value()).stream().allMatch(step -> READ.equals(step.f()))
+                ? ListAppend.onlyReads(op)
                 : DescribedWorkloads.operation(workload, op).reads();
     }
 

@@ -3,6 +3,7 @@ package io.ordeal.harness.real;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.Result;
+import io.ordeal.harness.definition.StoreOperation;
 import io.ordeal.harness.definition.StoreOperation.Answer;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -111,11 +113,8 @@ public final class ProgramClient implements AutoCloseable {
 
         @Override
         public Result perform(ProgramClient client, Op op) throws IOException {
-            return client.perform(
-                    op,
-                    DescribedWorkloads.find(workload, op, op.f())
-                            .filter(operation -> operation.answer() == Answer.NONE)
-                            .isPresent());
+            Optional<Answer> answer = DescribedWorkloads.find(workload, op).map(StoreOperation::answer);
+            return client.perform(op, answer.equals(Optional.of(Answer.NONE)));
         }
 
         @Override

@@ -5,9 +5,11 @@ import io.ordeal.harness.definition.EtcdApi;
 import io.ordeal.harness.definition.StoreAccess;
 import io.ordeal.harness.definition.StoreDefinition;
 import io.ordeal.harness.definition.StoreOperation;
+import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.op.TransactionStep;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +30,7 @@ public final class DescribedWorkloads {
         }
         List<Workload> parts = named.parts().stream()
                 .map(part -> part.name().equals(TestPlan.DEFAULT_WORKLOAD)
-                        ? new RegisterWorkload(access.has(
-                                StoreOperation.of(StoreOperation.KEYS).getLast()))
+                        ? new RegisterWorkload(access.lack(StoreOperation.CAS).isEmpty())
                         : part)
                 .toList();
         parts.forEach(part -> require(plan, access, part));
@@ -43,10 +44,12 @@ public final class DescribedWorkloads {
                     "%s cannot describe the operations of --workload %s, but a `client:` can have them"
                             .formatted(plan.system(), part.name()));
         }
-        operations.stream().filter(each -> !access.has(each)).findFirst().ifPresent(missing -> {
-            throw new InvalidPlanException("%s has no %s, which --workload %s needs; %s"
-                    .formatted(plan.system(), missing.field(), part.name(), access.remedy(missing)));
-        });
+        for (StoreOperation operation : operations) {
+            access.lack(operation).ifPresent(remedy -> {
+                throw new InvalidPlanException("%s has no %s, which --workload %s needs; %s"
+                        .formatted(plan.system(), operation.field(), part.name(), remedy));
+            });
+        }
     }
 
     /** Returns the operations of a workload that is no mixture; none if a file cannot describe them. */
@@ -64,22 +67,23 @@ public final class DescribedWorkloads {
 
     /** Returns what a file calls an operation of a workload. */
     public static StoreOperation operation(Workload workload, Op op) {
-        return operation(workload, op, op.f());
-    }
-
-    /** @param name of the operation, or of a step of a transaction */
-    public static StoreOperation operation(Workload workload, Op op, String name) {
-        return find(workload, op, name)
+        return find(workload, op)
                 .orElseThrow(() ->
                         new IllegalArgumentException("not an operation of %s: %s".formatted(workload.name(), op)));
     }
 
-    /** Returns the same; empty if a file cannot describe it. */
-    public static Optional<StoreOperation> find(Workload workload, Op op, String name) {
+    /** Returns what a file calls a step of a transaction. */
+    public static StoreOperation operation(TransactionStep step) {
+        List<StoreOperation> readAndAppend = StoreOperation.of(StoreOperation.TRANSACTIONS);
+        return ListAppend.isRead(step) ? readAndAppend.getFirst() : readAndAppend.getLast();
+    }
+
+    /** Returns what a file calls an operation; empty if it cannot describe it. */
+    public static Optional<StoreOperation> find(Workload workload, Op op) {
         return workload.parts().stream()
                 .filter(part -> workload.parts().size() == 1 || part.owns(op.value()))
                 .flatMap(part -> operations(part).stream())
-                .filter(each -> each.name().equals(name))
+                .filter(each -> each.name().equals(op.f()))
                 .findFirst();
     }
 }

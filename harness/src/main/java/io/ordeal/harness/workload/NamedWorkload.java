@@ -3,8 +3,8 @@ package io.ordeal.harness.workload;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.generate.Draw;
-import io.ordeal.harness.generate.Elements;
 import io.ordeal.harness.generate.Generator;
+import io.ordeal.harness.generate.NewElements;
 import io.ordeal.harness.generate.Reserve;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checker;
@@ -51,7 +51,7 @@ abstract class NamedWorkload implements Workload {
 
     /** Returns operations on random keys, each with another element. */
     final Generator adding(TestPlan plan, String f) {
-        return new Elements(element -> onAnyKey(plan, f, element));
+        return new NewElements(element -> onAnyKey(plan, f, element));
     }
 
     /** Lets half of the clients only read, so that changes that time out do not keep them from reading at an isolated node. */

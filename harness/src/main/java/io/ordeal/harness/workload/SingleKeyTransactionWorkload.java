@@ -3,10 +3,10 @@ package io.ordeal.harness.workload;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Draw;
-import io.ordeal.harness.generate.Elements;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Mix;
+import io.ordeal.harness.generate.NewElements;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.plan.TestPlan;
@@ -39,7 +39,7 @@ public final class SingleKeyTransactionWorkload extends NamedWorkload {
     @Override
     public Generator operations(TestPlan plan) {
         Draw reads = random -> new Repeat(ListAppend.F, List.of(ListAppend.read(anyKey(plan, random))));
-        Generator appends = new Elements(element -> random -> readAndAppend(anyKey(plan, random), element));
+        Generator appends = new NewElements(element -> random -> readAndAppend(anyKey(plan, random), element));
         return halfOnlyReading(reads, Mix.of(1, appends, 1, reads));
     }
 

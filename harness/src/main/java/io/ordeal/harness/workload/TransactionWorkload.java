@@ -175,7 +175,7 @@ public final class TransactionWorkload extends NamedWorkload {
             List<String> last = known.last.keys();
             return Phases.of(
                             new EachThread(Phases.of(
-                                    RecoveryRequest.untilOk(new Served(known, FIRST_IN_RECOVERY, last)),
+                                    RecoveryRequest.untilOk(new OwnList(known, FIRST_IN_RECOVERY, last)),
                                     new LastReads(known, last, Optional.empty()),
                                     new LastReads(known, known.replaced(), Optional.of(limit)))),
                             new EachThread(new LastReads(known, known.incomplete, Optional.empty())))
@@ -266,7 +266,7 @@ public final class TransactionWorkload extends NamedWorkload {
     }
 
     /** @param element that no earlier attempt has tried to append, since any of them may have taken place */
-    private record Served(Lists known, long element, List<String> last) implements Generator {
+    private record OwnList(Lists known, long element, List<String> last) implements Generator {
 
         @Override
         public Next next(Context context) {
@@ -283,7 +283,7 @@ public final class TransactionWorkload extends NamedWorkload {
         @Override
         public Generator update(Context context, Event event) {
             known.acknowledge(event);
-            return event instanceof Invocation ? new Served(known, element + 1, last) : this;
+            return event instanceof Invocation ? new OwnList(known, element + 1, last) : this;
         }
     }
 

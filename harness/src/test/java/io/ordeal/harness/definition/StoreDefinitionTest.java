@@ -151,7 +151,8 @@ class StoreDefinitionTest {
     void statementsOfKnownDatabasesNeedNotBeWritten(String url) {
         var known = (Database)
                 StoreDefinition.parse(DATABASE.replace("jdbc:postgresql:", url)).access();
-        assertThat(StoreOperation.ALL).allMatch(known::has);
+        assertThat(StoreOperation.ALL)
+                .allMatch(operation -> known.lack(operation).isEmpty());
     }
 
     @Test

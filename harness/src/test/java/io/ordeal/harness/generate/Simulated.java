@@ -140,9 +140,10 @@ public final class Simulated {
     }
 
     private Context context() {
-        List<Long> free = processes.stream()
-                .filter(process -> !underWay.containsKey(process))
-                .toList();
-        return new Context(now, processes.size(), free, random.nextLong());
+        var all = ThreadSet.upTo(processes.size());
+        var free = ThreadSet.of(all.stream()
+                .filter(thread -> !underWay.containsKey(processes.get(thread)))
+                .toList());
+        return new Context(now, processes.stream().mapToLong(Long::longValue).toArray(), all, free, random.nextLong());
     }
 }

@@ -9,6 +9,7 @@ import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Limit;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.generate.ThreadSet;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
@@ -36,7 +37,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -145,11 +145,9 @@ final class StoreTrial {
     }
 
     private Context context() {
-        List<Long> free = IntStream.range(0, THREADS)
-                .filter(thread -> !pending.containsKey(thread))
-                .mapToObj(processes::get)
-                .toList();
-        return new Context(now, THREADS, free, random.nextLong());
+        var all = ThreadSet.upTo(THREADS);
+        ThreadSet free = all.without(ThreadSet.of(pending.keySet()));
+        return new Context(now, processes.stream().mapToLong(Long::longValue).toArray(), all, free, random.nextLong());
     }
 
     private Event begin(Op op) {

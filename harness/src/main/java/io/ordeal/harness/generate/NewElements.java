@@ -7,15 +7,15 @@ import java.util.function.LongFunction;
  *
  * @param adding returns what draws an operation with an element
  */
-public record Elements(long next, LongFunction<Draw> adding) implements Generator {
+public record NewElements(long next, LongFunction<Draw> adding) implements Generator {
 
-    public Elements(LongFunction<Draw> adding) {
+    public NewElements(LongFunction<Draw> adding) {
         this(1, adding);
     }
 
     @Override
     public Next next(Context context) {
         Next drawn = adding.apply(next).next(context);
-        return drawn.wrapped(_ -> drawn instanceof Next.Emit ? new Elements(next + 1, adding) : this);
+        return drawn.wrapped(_ -> drawn instanceof Next.Emit ? new NewElements(next + 1, adding) : this);
     }
 }
