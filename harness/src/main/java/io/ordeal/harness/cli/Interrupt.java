@@ -1,7 +1,7 @@
 package io.ordeal.harness.cli;
 
 import io.ordeal.harness.verdict.Verdict;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +22,7 @@ public final class Interrupt implements BooleanSupplier, AutoCloseable {
     private final AtomicBoolean violated = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook;
+    private OptionalInt failure = OptionalInt.empty();
 
     private Interrupt(Terminal terminal) {
         this.hook = new Thread(() -> await(terminal), "interrupt");
@@ -71,21 +72,18 @@ public final class Interrupt implements BooleanSupplier, AutoCloseable {
         violated.set(true);
     }
 
-    /**
-     * Returns the exit code of a command that would end with {@code found} if nothing had failed, and without a signal.
-     *
-     * @param failure exit code of a failure, which only a violation outranks
-     */
-    int exitCode(int found, Optional<Integer> failure) {
-        return exitCode(found == Verdict.INVALID.exitCode() ? found : failure.orElse(found));
+    /** Something has failed, which only a violation and a signal outrank. */
+    void failed(int exitCode) {
+        failure = OptionalInt.of(exitCode);
     }
 
-    /** Returns the exit code of a command that would end with {@code found} without a signal. */
+    /** Returns the exit code of a command that would end with {@code found} without a signal or a failure. */
     public int exitCode(int found) {
         if (found == Verdict.INVALID.exitCode()) {
             violationFound();
+            return found;
         }
-        return requested.get() && !violated.get() ? EXIT_CODE : found;
+        return requested.get() && !violated.get() ? EXIT_CODE : failure.orElse(found);
     }
 
     @Override

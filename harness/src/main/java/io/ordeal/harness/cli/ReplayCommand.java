@@ -3,6 +3,7 @@ package io.ordeal.harness.cli;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.runner.EndedRun.Outcome;
+import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.runner.SeriesResults;
 import io.ordeal.harness.runner.TracedRun;
 import io.ordeal.harness.store.RunFolder;
@@ -10,26 +11,20 @@ import io.ordeal.harness.verdict.FailureSignature;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs a stored plan again. */
 @Command(
         name = "replay",
         description = "Runs the plan of a stored run again. A simulated run must have the same history, byte for byte.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
@@ -45,7 +40,7 @@ import picocli.CommandLine.Spec;
             "    cp store/latest/schedule.txt mine.txt",
             "    ordeal replay store/latest --schedule mine.txt"
         })
-final class ReplayCommand implements Callable<Integer> {
+final class ReplayCommand extends Subcommand {
 
     private static final Duration MAX_TIME = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -86,73 +81,66 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         NamedRun original = run.read();
         TestPlan stored = original.plan();
         TestPlan plan = schedule.map(TestCommand::read).map(stored::with).orElse(stored);
-        var terminal = Terminal.standard(spec.commandLine().getErr());
+        var terminal = Terminal.standard(err());
         String versions = stored.madeBy().equals(TestPlan.harness())
                 ? ""
                 : "the plan is of Ordeal " + stored.madeBy() + ", this is " + TestPlan.harness();
-        String preface = versions.isEmpty() ? "" : versions + ", which may behave differently" + System.lineSeparator();
+        var notes = new RunNotes();
+        if (!versions.isEmpty()) {
+            notes.add(versions + ", which may behave differently");
+        }
         if (trace.isPresent()) {
-            trace(plan, trace.get(), terminal, preface);
+            trace(plan, trace.get(), terminal, notes);
             return 0;
         }
         if (until.isPresent()) {
             throw new CommandException("--until: is the end of a trace; use it with --trace NODE, such as --trace n1");
         }
-        return times == 1
-                ? repeatOnce(original, plan, terminal, preface, versions)
-                : repeat(original, plan, terminal, preface);
+        try (var console = RunConsole.open(out(), terminal, notes)) {
+            return times == 1 ? repeatOnce(original, plan, console, versions) : repeat(original, plan, console);
+        }
     }
 
-    private void trace(TestPlan plan, String node, Terminal terminal, String preface) {
+    private void trace(TestPlan plan, String node, Terminal terminal, RunNotes notes) {
         if (node.isEmpty()) {
             throw new CommandException("--trace: takes the name of a node, such as n1");
         }
-        terminal.line("%strace of %s: %s · seed %s".formatted(preface, node, RunSummary.title(plan), plan.seed()));
-        TracedRun.perform(
-                plan,
-                new NodeName(node),
-                until.orElse(MAX_TIME),
-                spec.commandLine().getOut()::println);
+        terminal.line(notes.above("trace of " + node + ": " + RunSummary.seededTitle(plan)));
+        TracedRun.perform(plan, new NodeName(node), until.orElse(MAX_TIME), out()::println);
     }
 
     /** Runs the plan again, and compares the histories of simulated runs. */
-    private int repeatOnce(NamedRun original, TestPlan plan, Terminal terminal, String preface, String versions)
-            throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        var ended = RunProgress.run(plan, store.folder(), terminal, new RunNotes(preface + "again: ", ""), out);
-        boolean same = !plan.equals(original.plan()) || sameHistory(original.folder(), ended, out);
+    private int repeatOnce(NamedRun original, TestPlan plan, RunConsole console, String versions) throws IOException {
+        CompletedRun again = RunProgress.run("again: " + RunSummary.seededTitle(plan), plan, store.folder(), console);
+        int code = console.exitCode(again.verdict().exitCode());
+        boolean same = !plan.equals(original.plan()) || sameHistory(original.folder(), again);
         if (!versions.isEmpty()) {
-            out.println(versions);
+            out().println(versions);
         } else if (!same) {
-            out.println("a simulated run must replay exactly: either the first one was cut short, or this is a bug");
-            return ended.run().verdict() == Verdict.INVALID ? ended.exitCode() : CommandException.BROKEN;
+            out().println("a simulated run must replay exactly: either the first one was cut short, or this is a bug");
+            return again.verdict() == Verdict.INVALID ? code : CommandException.BROKEN;
         }
-        return ended.exitCode();
+        return code;
     }
 
     /** Runs the plan several times. The schedule stays the same; in simulation the seed does not. */
-    private int repeat(NamedRun original, TestPlan plan, Terminal terminal, String preface) throws IOException {
+    private int repeat(NamedRun original, TestPlan plan, RunConsole console) throws IOException {
         boolean simulated = plan.cluster() == ClusterKind.SIM;
         Optional<FailureSignature> failure = original.failure();
-        var ended = SeriesProgress.run(
-                RunSummary.title(plan),
+        SeriesResults results = SeriesProgress.run(
+                "again: " + RunSummary.title(plan),
                 number ->
                         simulated ? plan.toBuilder().seed(plan.seed() + number).build() : plan,
                 new SeriesProgress.Limits(times, Optional.empty()),
                 store.folder(),
-                terminal,
-                new RunNotes(preface + "again: ", ""),
-                spec.commandLine().getOut());
-        spec.commandLine().getOut().println(frequency(ended.results(), failure));
-        return ended.exitCode();
+                console);
+        out().println(frequency(results, failure));
+        return console.exitCode(results.worst().exitCode());
     }
 
     /** Such as {@code failed 5 of 20 times: 4 linearizable: stale read, as before; 1 invariants: log matching}. */
@@ -169,20 +157,21 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /** Compares the histories of simulated runs. Returns true if there is nothing to compare. */
-    private static boolean sameHistory(RunFolder before, RunProgress.Ended ended, PrintWriter out) throws IOException {
-        boolean comparable = ended.run().plan().cluster() == ClusterKind.SIM
-                && !ended.run().results().interrupted()
-                && ended.run().failure().isEmpty()
+    private boolean sameHistory(RunFolder before, CompletedRun again) throws IOException {
+        boolean comparable = again.plan().cluster() == ClusterKind.SIM
+                && !again.results().interrupted()
+                && again.failure().isEmpty()
                 && Files.isRegularFile(before.history());
         if (!comparable) {
             return true;
         }
-        Path now = ended.run().folder().history();
-        long difference = before.historyMismatch(ended.run().folder());
-        out.println(
-                difference < 0
-                        ? "same history, byte for byte: " + Files.size(now) + " bytes"
-                        : "DIFFERENT HISTORY from byte " + difference + ": " + before.history() + " and " + now);
+        Path now = again.folder().history();
+        long difference = before.historyMismatch(again.folder());
+        out().println(
+                        difference < 0
+                                ? "same history, byte for byte: " + Files.size(now) + " bytes"
+                                : "DIFFERENT HISTORY from byte " + difference + ": " + before.history() + " and "
+                                        + now);
         return difference < 0;
     }
 }

@@ -1,14 +1,25 @@
 package io.ordeal.harness.cli;
 
-/**
- * What the user has to know about a run besides its plan.
- *
- * @param preface comes before the title of the run
- * @param remark stands beside the verdict; may be empty
- */
-record RunNotes(String preface, String remark) {
+/** What the user has to know about runs besides their plans. */
+final class RunNotes {
 
-    static final RunNotes NONE = new RunNotes("", "");
+    private final StringBuilder preface = new StringBuilder();
+    private String remark = "";
+
+    /** Adds a line above the title of the runs. */
+    void add(String line) {
+        preface.append(line).append(System.lineSeparator());
+    }
+
+    /** Sets what stands beside the verdict. */
+    void remark(String text) {
+        remark = text;
+    }
+
+    /** Returns the title below all lines. */
+    String above(String title) {
+        return preface + title;
+    }
 
     /** Returns the remarks in parentheses, those of the run first; nothing if there are none. */
     String inParentheses(String ofRun) {

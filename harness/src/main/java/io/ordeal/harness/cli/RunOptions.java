@@ -160,29 +160,24 @@ final class RunOptions {
     }
 
     /**
-     * The kind of cluster that runs use.
-     *
-     * @param why a line that explains an automatic choice, or nothing
-     * @param remark says beside the verdict that there were no containers, though they were the first choice
+     * @param possible where the system under test can run
+     * @param notes get the reason for an automatic choice
      */
-    record Choice(ClusterKind kind, String why, String remark) {}
-
-    /** @param possible where the system under test can run */
-    Choice chooseCluster(Set<ClusterKind> possible) {
-        return switch (cluster == ClusterOption.AUTO && possible.size() == 1
-                ? ClusterOption.valueOf(possible.iterator().next().name())
-                : cluster) {
-            case SIM -> new Choice(ClusterKind.SIM, "", "");
-            case DOCKER -> new Choice(ClusterKind.DOCKER, "", "");
-            case AUTO -> {
-                var engine = Clusters.engine();
-                String why = engine.description() + System.lineSeparator();
-                yield engine.available()
-                        ? new Choice(ClusterKind.DOCKER, "in Docker: " + why, "")
-                        : new Choice(
-                                ClusterKind.SIM, "in simulation: " + why, "simulated, since no Docker engine answers");
-            }
-        };
+    ClusterKind chooseCluster(Set<ClusterKind> possible, RunNotes notes) {
+        if (cluster != ClusterOption.AUTO) {
+            return ClusterKind.valueOf(cluster.name());
+        }
+        if (possible.size() == 1) {
+            return possible.iterator().next();
+        }
+        var engine = Clusters.engine();
+        if (engine.available()) {
+            notes.add("in Docker: " + engine.description());
+            return ClusterKind.DOCKER;
+        }
+        notes.add("in simulation: " + engine.description());
+        notes.remark("simulated, since no Docker engine answers");
+        return ClusterKind.SIM;
     }
 
     /** Starts a plan with these options. */

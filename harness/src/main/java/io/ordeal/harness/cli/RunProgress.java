@@ -16,7 +16,6 @@ import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,9 +27,9 @@ final class RunProgress implements RunListener {
 
     private static final long STATUS_INTERVAL_NANOS = 3_000_000_000L;
 
+    private final RunConsole console;
     private final Terminal terminal;
-    private final String preface;
-    private final Interrupt interrupt;
+    private final String title;
     private long printed = System.nanoTime();
     private long printedTime;
     private long printedOk;
@@ -39,32 +38,24 @@ final class RunProgress implements RunListener {
     private long ok;
     private long unknown;
 
-    private RunProgress(Terminal terminal, String preface, Interrupt interrupt) {
-        this.terminal = terminal;
-        this.preface = preface;
-        this.interrupt = interrupt;
+    private RunProgress(RunConsole console, String title) {
+        this.console = console;
+        this.terminal = console.terminal();
+        this.title = title;
     }
 
-    /** @param exitCode the verdict's, or that of an interrupt or a failure, which only a violation outranks */
-    record Ended(CompletedRun run, int exitCode) {}
-
-    /** Runs a plan, and prints its progress to {@code terminal} and its results to {@code out}. */
-    static Ended run(TestPlan plan, Path store, Terminal terminal, RunNotes notes, PrintWriter out) throws IOException {
-        try (var interrupt = Interrupt.watch(terminal)) {
-            var run = new Runner(store, new RunProgress(terminal, notes.preface(), interrupt), interrupt).run(plan);
-            terminal.clear();
-            RunSummary.print(run, notes, out);
-            return new Ended(
-                    run,
-                    interrupt.exitCode(run.verdict().exitCode(), run.failure().map(terminal::failure)));
-        } finally {
-            terminal.clear();
-        }
+    /** Runs a plan, and prints its progress and its results. */
+    static CompletedRun run(String title, TestPlan plan, Path store, RunConsole console) throws IOException {
+        var run = new Runner(store, new RunProgress(console, title), console.interrupt()).run(plan);
+        console.terminal().clear();
+        RunSummary.print(run, console.notes(), console.out());
+        run.failure().ifPresent(console::failed);
+        return run;
     }
 
     @Override
     public void onStart(TestPlan plan) {
-        terminal.line(preface + RunSummary.title(plan) + " · seed " + plan.seed());
+        console.title(title);
     }
 
     @Override
@@ -88,7 +79,7 @@ final class RunProgress implements RunListener {
     @Override
     public void onAlert(Alert alert) {
         if (alert instanceof Alert.Violation) {
-            interrupt.violationFound();
+            console.interrupt().violationFound();
         }
         print(
                 now,

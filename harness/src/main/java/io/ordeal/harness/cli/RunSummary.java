@@ -35,6 +35,11 @@ final class RunSummary {
                 .formatted(plan.workload(), reads, faults, Count.of(plan.nodes(), "node"), system, where);
     }
 
+    /** Returns the title with the seed. */
+    static String seededTitle(TestPlan plan) {
+        return title(plan) + " · seed " + plan.seed();
+    }
+
     static void print(CompletedRun run, RunNotes notes, PrintWriter out) {
         RunResults results = run.results();
         Stats all = results.stats().getLast();

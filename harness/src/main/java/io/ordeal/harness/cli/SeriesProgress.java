@@ -9,7 +9,6 @@ import io.ordeal.harness.runner.RunSeries;
 import io.ordeal.harness.runner.RunSeries.Kept;
 import io.ordeal.harness.runner.SeriesResults;
 import io.ordeal.harness.store.RunFolder;
-import io.ordeal.harness.verdict.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -22,16 +21,12 @@ import java.util.function.LongFunction;
 final class SeriesProgress {
 
     private final Limits limits;
-    private final Terminal terminal;
-    private final Interrupt interrupt;
-    private final PrintWriter out;
+    private final RunConsole console;
     private final long began = System.nanoTime();
 
-    private SeriesProgress(Limits limits, Terminal terminal, Interrupt interrupt, PrintWriter out) {
+    private SeriesProgress(Limits limits, RunConsole console) {
         this.limits = limits;
-        this.terminal = terminal;
-        this.interrupt = interrupt;
-        this.out = out;
+        this.console = console;
     }
 
     /**
@@ -64,39 +59,25 @@ final class SeriesProgress {
         }
     }
 
-    /** @param exitCode that of the worst run; a violation outranks an interrupt, and a failure that ends the series */
-    record Ended(SeriesResults results, int exitCode) {}
-
     /**
-     * Runs a series, and prints its progress to {@code terminal} and what it finds to {@code out}.
+     * Runs a series, and prints its progress and what it finds.
      *
      * @param what describes all runs
      */
-    static Ended run(
-            String what,
-            LongFunction<TestPlan> plans,
-            Limits limits,
-            Path store,
-            Terminal terminal,
-            RunNotes notes,
-            PrintWriter out)
-            throws IOException {
-        try (var interrupt = Interrupt.watch(terminal)) {
-            RunSeries.require(plans.apply(0));
-            var progress = new SeriesProgress(limits, terminal, interrupt, out);
-            var series = new RunSeries(plans, limits.runs(), store, progress::onRunEnd);
-            terminal.line(notes.preface() + title(what, plans, limits, series.parallelism()));
-            Optional<Integer> failed = Optional.empty();
-            try {
-                series.perform(() -> interrupt.getAsBoolean() || limits.isOver(System.nanoTime() - progress.began));
-            } catch (IOException | RuntimeException e) {
-                failed = Optional.of(terminal.failure(e));
-            }
-            terminal.clear();
-            print(series.results(), limits, notes, out);
-            int code = exitCode(series.results().worst());
-            return new Ended(series.results(), interrupt.exitCode(code, failed));
+    static SeriesResults run(String what, LongFunction<TestPlan> plans, Limits limits, Path store, RunConsole console) {
+        RunSeries.require(plans.apply(0));
+        var progress = new SeriesProgress(limits, console);
+        var series = new RunSeries(plans, limits.runs(), store, progress::onRunEnd);
+        console.title(title(what, plans, limits, series.parallelism()));
+        try {
+            series.perform(
+                    () -> console.interrupt().getAsBoolean() || limits.isOver(System.nanoTime() - progress.began));
+        } catch (IOException | RuntimeException e) {
+            console.failed(e);
         }
+        console.terminal().clear();
+        progress.print(series.results(), console.out());
+        return series.results();
     }
 
     private static String title(String what, LongFunction<TestPlan> plans, Limits limits, int parallelism) {
@@ -106,30 +87,20 @@ final class SeriesProgress {
         return "%s · %s%s %s, %s in parallel".formatted(what, runs, seeds, first.seed(), parallelism);
     }
 
-    /** Returns the exit code for the worst of several runs. */
-    static int exitCode(Outcome outcome) {
-        return switch (outcome) {
-            case BROKEN -> CommandException.BROKEN;
-            case VALID, VACUOUS, UNKNOWN, INVALID ->
-                Verdict.valueOf(outcome.name()).exitCode();
-        };
-    }
-
     /** Only runs that are not valid are kept. */
     private synchronized Kept onRunEnd(SeriesResults results, EndedRun run) {
-        if (run.outcome() == Outcome.INVALID) {
-            interrupt.violationFound();
-        }
+        console.ended(run);
         if (run.outcome() != Outcome.VALID) {
-            terminal.clear();
-            out.println(text(run));
+            console.terminal().clear();
+            console.out().println(text(run));
         }
-        terminal.progress(() -> String.format(
-                Locale.ROOT,
-                "%s   %s   %.0f min left",
-                limits.of(results.runs()),
-                OutcomeCounts.text(results.counts()),
-                Math.ceil(limits.secondsLeft(System.nanoTime() - began, results.runs()) / 60)));
+        console.terminal()
+                .progress(() -> String.format(
+                        Locale.ROOT,
+                        "%s   %s   %.0f min left",
+                        limits.of(results.runs()),
+                        OutcomeCounts.text(results.counts()),
+                        Math.ceil(limits.secondsLeft(System.nanoTime() - began, results.runs()) / 60)));
         return run.outcome() == Outcome.VALID ? Kept.NOTHING : Kept.ALL;
     }
 
@@ -141,7 +112,7 @@ final class SeriesProgress {
         return "seed %s  %s  %s%s".formatted(run.seed(), run.outcome(), run.why(), again);
     }
 
-    private static void print(SeriesResults results, Limits limits, RunNotes notes, PrintWriter out) {
+    private void print(SeriesResults results, PrintWriter out) {
         results.leftOut().forEach(out::println);
         if (results.counts().containsKey(Outcome.VACUOUS) && results.worst() == Outcome.VALID) {
             out.println("other runs showed what the vacuous ones missed");
@@ -158,7 +129,7 @@ final class SeriesProgress {
                 Locale.ROOT,
                 "%s%s   %s: %s   %s",
                 results.worst(),
-                notes.inParentheses(""),
+                console.notes().inParentheses(""),
                 limits.of(results.runs()),
                 results.runs() == 0 ? "none" : OutcomeCounts.text(results.counts()),
                 Count.of(results.operations(), "operation")));

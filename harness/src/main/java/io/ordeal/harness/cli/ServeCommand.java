@@ -4,21 +4,16 @@ import io.ordeal.harness.serve.StoreServer;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Serves the store to browsers on this machine. */
 @Command(
         name = "serve",
-        description = "Shows the runs and suites of a store in a browser on this machine, until Ctrl-C.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ServeCommand implements Callable<Integer> {
+        description = "Shows the runs and suites of a store in a browser on this machine, until Ctrl-C.")
+final class ServeCommand extends Subcommand {
 
     private static final int DEFAULT_PORT = 8080;
 
@@ -31,9 +26,6 @@ final class ServeCommand implements Callable<Integer> {
             description = "Port on 127.0.0.1; 0 for any that is free (default " + DEFAULT_PORT + ")")
     private int port = DEFAULT_PORT;
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         if (port < 0 || port > 65535) {
@@ -43,9 +35,7 @@ final class ServeCommand implements Callable<Integer> {
             throw new CommandException("--store: " + store.folder() + ": no such folder");
         }
         try (StoreServer server = StoreServer.start(store.folder(), port)) {
-            spec.commandLine()
-                    .getOut()
-                    .println(server.address() + " shows the runs in " + store.folder() + ", until Ctrl-C");
+            out().println(server.address() + " shows the runs in " + store.folder() + ", until Ctrl-C");
             new CountDownLatch(1).await();
         } catch (BindException e) {
             throw new CommandException("--port: " + port + " is in use; choose another, or 0 for any that is free");

@@ -12,18 +12,14 @@ import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.ScheduledFault;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Searches for the smallest plan that fails as a stored run did. */
 @Command(
@@ -35,8 +31,6 @@ import picocli.CommandLine.Spec;
             "It runs smaller plans in simulation, on all processors; those of a run in containers, too, and in containers only"
                     + " if no simulated run fails in that way."
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
@@ -45,7 +39,7 @@ import picocli.CommandLine.Spec;
             "",
             "Ctrl-C ends the search with the smallest run so far. The same command goes on with it."
         })
-final class ShrinkCommand implements Callable<Integer> {
+final class ShrinkCommand extends Subcommand {
 
     @Mixin
     private NamedRun.Parameter run = new NamedRun.Parameter();
@@ -60,18 +54,14 @@ final class ShrinkCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         NamedRun original = run.read();
         TestPlan plan = original.plan();
-        var terminal = Terminal.standard(spec.commandLine().getErr());
-        PrintWriter out = spec.commandLine().getOut();
+        var terminal = Terminal.standard(err());
         Optional<Verdict> verdict = original.folder().readVerdict();
         if (verdict.isPresent() && verdict.get() != Verdict.INVALID) {
-            out.println(original.path() + " is " + verdict.get() + ": there is no failure to shrink");
+            out().println(original.path() + " is " + verdict.get() + ": there is no failure to shrink");
             return Verdict.VALID.exitCode();
         }
         long deadline = System.nanoTime() + time.toNanos();
@@ -83,15 +73,16 @@ final class ShrinkCommand implements Callable<Integer> {
             terminal.clear();
             if (smallest.isEmpty()) {
                 boolean early = over.getAsBoolean();
-                out.println(
-                        (early ? "no run has failed in the same way so far: " : "no run fails in the same way again: ")
-                                + original.path());
+                out().println((early
+                                ? "no run has failed in the same way so far: "
+                                : "no run fails in the same way again: ")
+                        + original.path());
                 int code = early ? Verdict.UNKNOWN.exitCode() : Verdict.VALID.exitCode();
                 return interrupt.exitCode(progress.broken ? CommandException.BROKEN : code);
             }
             interrupt.violationFound();
             folder.becomeLatest(store.folder());
-            print(smallest.get(), out);
+            print(smallest.get());
             if (over.getAsBoolean()) {
                 terminal.line("there was no time to try all smaller plans; the same command goes on with the search");
             }
@@ -115,7 +106,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
         @Override
         public void onStart(Optional<FailureSignature> failure) {
-            terminal.line(RunSummary.title(plan) + " · seed " + plan.seed()
+            terminal.line(RunSummary.seededTitle(plan)
                     + failure.map(way -> " · " + way).orElse(""));
         }
 
@@ -158,24 +149,24 @@ final class ShrinkCommand implements Callable<Integer> {
                         String.format(Locale.ROOT, "%s at %.0f/s", Durations.write(plan.timeLimit()), plan.rate())));
     }
 
-    private static void print(Smallest smallest, PrintWriter out) {
+    private void print(Smallest smallest) {
         TestPlan plan = smallest.plan();
-        smallest.run().ifPresent(run -> RunSummary.print(run, RunNotes.NONE, out));
-        out.println();
-        out.println(String.format(
+        smallest.run().ifPresent(run -> RunSummary.print(run, new RunNotes(), out()));
+        out().println();
+        out().println(String.format(
                 Locale.ROOT,
                 "smallest plan after %s (%s): %s",
                 Count.of(smallest.trials(), "run"),
                 smallest.failure(),
                 size(plan)));
         for (ScheduledFault scheduled : plan.schedule().faults()) {
-            out.println("  %6s  %s"
+            out().println("  %6s  %s"
                     .formatted(
                             Durations.write(scheduled.at()), scheduled.fault().text()));
         }
-        out.println(TestCommandLine.of(plan));
+        out().println(TestCommandLine.of(plan));
         if (plan.cluster() == ClusterKind.DOCKER) {
-            out.println("runs in containers differ; how often this one fails: "
+            out().println("runs in containers differ; how often this one fails: "
                     + smallest.folder().replayCommand() + " --times 10");
         }
     }

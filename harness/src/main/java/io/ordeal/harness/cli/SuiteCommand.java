@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.runner.RunSeries;
 import io.ordeal.harness.suite.Combination;
 import io.ordeal.harness.suite.Shard;
@@ -24,17 +25,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Runs many combinations of workloads, systems and faults with many seeds. */
@@ -42,8 +40,6 @@ import picocli.CommandLine.TypeConversionException;
         name = "suite",
         description =
                 "Runs every workload on every system under every set of faults, again and again with other seeds.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         subcommands = SuiteMergeCommand.class,
         footer = {
             "",
@@ -60,7 +56,7 @@ import picocli.CommandLine.TypeConversionException;
             "Each suite has a folder, store/suites/NAME, with junit.xml, summary.md and summary.json.",
             "After an interruption, the same command goes on where it was."
         })
-final class SuiteCommand implements Callable<Integer> {
+final class SuiteCommand extends Subcommand {
 
     private static final String EACH = "each";
 
@@ -157,24 +153,21 @@ final class SuiteCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         var fresh = new CommandLine(new SuiteCommand()).setCaseInsensitiveEnumValuesAllowed(true);
         Set<Setting> named =
-                RunOptions.named(spec, file.isPresent() ? SettingsFile.apply(file.get(), spec, fresh) : Set.of());
-        var terminal = Terminal.standard(spec.commandLine().getErr());
+                RunOptions.named(spec(), file.isPresent() ? SettingsFile.apply(file.get(), spec(), fresh) : Set.of());
+        var terminal = Terminal.standard(err());
         if (systems.isEmpty()) {
             systems.add(TestPlan.DEFAULT_SYSTEM);
         }
-        var choice = run.chooseCluster(SystemFile.clusters(systems));
-        var preface = new StringBuilder(choice.why());
+        var notes = new RunNotes();
+        ClusterKind cluster = run.chooseCluster(SystemFile.clusters(systems), notes);
         Swarm swarm = run.swarm(workloads.contains(Workloads.ALL_NAMES), named);
         var plan = new SuitePlan(
-                run.settings().faults("none").cluster(choice.kind()).build(),
-                combinations(swarm, line -> preface.append(line).append(System.lineSeparator())),
+                run.settings().faults("none").cluster(cluster).build(),
+                combinations(swarm, notes::add),
                 seed.orElse(0L),
                 shard,
                 swarm);
@@ -186,14 +179,9 @@ final class SuiteCommand implements Callable<Integer> {
                 time,
                 failures.orElse(Suite.Limits.UNLIMITED));
         Optional<SuiteSummary> compared = previous.summary(folder, seeded, terminal);
-        try (var suite = new Suite(folder, seeded, limits, compared)) {
-            return SuiteProgress.run(
-                    suite,
-                    seeded,
-                    folder,
-                    terminal,
-                    new RunNotes(preface.toString(), choice.remark()),
-                    spec.commandLine().getOut());
+        try (var suite = new Suite(folder, seeded, limits, compared);
+                var console = RunConsole.open(out(), terminal, notes)) {
+            return SuiteProgress.run(suite, seeded, folder, console);
         }
     }
 

@@ -9,22 +9,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes one suite of its shards. */
 @Command(
         name = "merge",
         description =
-                "Makes one suite of its shards, as if one machine had run them all. The exit code is that of the whole.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class SuiteMergeCommand implements Callable<Integer> {
+                "Makes one suite of its shards, as if one machine had run them all. The exit code is that of the whole.")
+final class SuiteMergeCommand extends Subcommand {
 
     @Parameters(paramLabel = "DIR", arity = "1..*", description = "Folders of the shards, or their names in this store")
     private List<Path> shards = new ArrayList<>();
@@ -38,14 +33,11 @@ final class SuiteMergeCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         SuiteFolder whole = name.map(text -> SuiteCommand.named(store.folder(), text))
                 .orElseGet(() -> SuiteFolder.next(store.folder()));
-        var terminal = Terminal.standard(spec.commandLine().getErr());
+        var terminal = Terminal.standard(err());
         List<SuiteFolder> folders = shards.stream()
                 .map(shard -> SuiteFolder.find(store.folder(), shard))
                 .toList();
@@ -54,7 +46,7 @@ final class SuiteMergeCommand implements Callable<Integer> {
                 ? Optional.empty()
                 : previous.summary(whole, plan.get().whole(), terminal);
         SuiteSummary summary = SuiteMerge.merge(folders, whole, compared);
-        SuiteProgress.print(summary, whole, RunNotes.NONE, spec.commandLine().getOut());
+        SuiteProgress.print(summary, whole, new RunNotes(), out());
         return SuiteProgress.exitCode(summary);
     }
 }

@@ -12,29 +12,24 @@ import io.ordeal.harness.suite.Suite;
 import io.ordeal.harness.suite.SuiteFolder;
 import io.ordeal.harness.suite.SuitePlan;
 import io.ordeal.harness.suite.SuiteSummary;
-import io.ordeal.harness.verdict.Verdict;
+import io.ordeal.harness.suite.SuiteSummary.Ending;
 import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Prints how a suite gets on, and what came of it. */
-record SuiteProgress(Suite suite, Terminal terminal, Interrupt interrupt) implements Suite.Listener {
+record SuiteProgress(Suite suite, RunConsole console) implements Suite.Listener {
 
-    /**
-     * Runs a suite, prints its progress to {@code terminal} and its results to {@code out}, and returns the exit code. A
-     * violation outranks whatever else happens.
-     */
-    static int run(
-            Suite suite, SuitePlan plan, SuiteFolder folder, Terminal terminal, RunNotes notes, PrintWriter out) {
-        try (var interrupt = Interrupt.watch(terminal)) {
-            terminal.line(notes.preface() + title(suite, plan, folder));
-            if (suite.hasViolation()) {
-                interrupt.violationFound();
-            }
-            var ended = suite.perform(interrupt, new SuiteProgress(suite, terminal, interrupt));
-            terminal.clear();
-            print(ended.summary(), folder, notes, out);
-            return interrupt.exitCode(exitCode(ended.summary()), ended.failure().map(terminal::failure));
+    /** Runs a suite, prints its progress and its results, and returns the exit code. */
+    static int run(Suite suite, SuitePlan plan, SuiteFolder folder, RunConsole console) {
+        console.title(title(suite, plan, folder));
+        if (suite.hasViolation()) {
+            console.interrupt().violationFound();
         }
+        SuiteSummary summary = suite.perform(console.interrupt(), new SuiteProgress(suite, console));
+        console.terminal().clear();
+        print(summary, folder, console.notes(), console.out());
+        suite.failure().ifPresent(console::failed);
+        return console.exitCode(exitCode(summary));
     }
 
     private static String title(Suite suite, SuitePlan plan, SuiteFolder folder) {
@@ -55,28 +50,23 @@ record SuiteProgress(Suite suite, Terminal terminal, Interrupt interrupt) implem
 
     /** Returns the exit code for a summary. */
     static int exitCode(SuiteSummary summary) {
-        if (summary.outcome() == Outcome.INVALID) {
-            return Verdict.INVALID.exitCode();
+        if (summary.isDecided()) {
+            return summary.outcome().exitCode();
         }
-        return switch (summary.ending()) {
-            case INTERRUPTED -> Interrupt.EXIT_CODE;
-            case BROKEN -> CommandException.BROKEN;
-            case COMPLETE, FAILURES -> SeriesProgress.exitCode(summary.outcome());
-        };
+        return summary.ending() == Ending.INTERRUPTED ? Interrupt.EXIT_CODE : CommandException.BROKEN;
     }
 
     @Override
     public void onEnd(SeriesResults soFar, EndedRun run, Combination combination, boolean first) {
-        if (run.outcome() == Outcome.INVALID) {
-            interrupt.violationFound();
-        }
+        console.ended(run);
         if (first && run.outcome() != Outcome.VALID) {
-            terminal.line(combination.text() + ", " + SeriesProgress.text(run));
+            console.terminal().line(combination.text() + ", " + SeriesProgress.text(run));
         }
-        terminal.progress(() -> Count.of(soFar.runs(), "run") + ": " + OutcomeCounts.text(soFar.counts())
-                + suite.timeLeft()
-                        .map(left -> "   " + left.toMinutes() + " min left")
-                        .orElse(""));
+        console.terminal()
+                .progress(() -> Count.of(soFar.runs(), "run") + ": " + OutcomeCounts.text(soFar.counts())
+                        + suite.timeLeft()
+                                .map(left -> "   " + left.toMinutes() + " min left")
+                                .orElse(""));
     }
 
     /** Prints what was found, what is new in it, and where to read more. */

@@ -2,10 +2,12 @@ package io.ordeal.harness.cli;
 
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.docker.system.Systems;
-import io.ordeal.harness.cli.RunOptions.Choice;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.PlainText;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
+import io.ordeal.harness.runner.Runner.CompletedRun;
+import io.ordeal.harness.runner.SeriesResults;
 import io.ordeal.harness.swarm.Swarm;
 import io.ordeal.harness.swarm.Swarm.Setting;
 import io.ordeal.harness.workload.Workload;
@@ -14,7 +16,6 @@ import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.Schedule;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,22 +23,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs a test, or a series of tests. */
 @Command(
         name = "test",
         description = "Runs a workload on a cluster, injects faults, and checks what the clients saw.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
@@ -64,7 +60,7 @@ import picocli.CommandLine.Spec;
             "The exit code of a series is that of its worst run; a vacuous run does not count",
             "if others showed what it missed."
         })
-final class TestCommand implements Callable<Integer> {
+final class TestCommand extends Subcommand {
 
     /** How a schedule begins, such as {@code 1.5s kill}. */
     private static final Pattern TIME_AND_FAULT = Pattern.compile("\\s*[0-9.]+\\p{Alpha}*\\s+\\p{Alpha}");
@@ -148,49 +144,45 @@ final class TestCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         if (stopAfter.filter(Duration::isZero).isPresent()) {
             throw new CommandException("--stop-after: must be above 0");
         }
-        var terminal = Terminal.standard(spec.commandLine().getErr());
-        PrintWriter out = spec.commandLine().getOut();
-        Choice choice = run.chooseCluster(SystemFile.clusters(List.of(system)));
-        var preface = new StringBuilder(choice.why());
+
+        var notes = new RunNotes();
+        ClusterKind cluster = run.chooseCluster(SystemFile.clusters(List.of(system)), notes);
         long first = seed.orElseGet(() -> RunOptions.drawSeed());
         Optional<Schedule> given = schedule.map(TestCommand::read);
         Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named());
         TestPlan settings = SystemFile.set(run.settings(), system)
                 .workload(workload)
                 .faults("none")
-                .cluster(choice.kind())
+                .cluster(cluster)
                 .build();
-        List<FaultPackage> packages =
-                packages(settings, line -> preface.append(line).append(System.lineSeparator()));
+        List<FaultPackage> packages = packages(settings, notes::add);
         LongFunction<TestPlan> plans = number -> {
             TestPlan drawn = swarm.plan(settings, packages, first + number);
             return given.map(drawn::with).orElse(drawn);
         };
         var limits = new SeriesProgress.Limits(
                 runs.orElse(stopAfter.isPresent() ? SeriesProgress.Limits.UNLIMITED : 1), stopAfter);
-        if (limits.isSingleRun()) {
-            TestPlan plan = plans.apply(0);
-            swarm.describe(plan).ifPresent(line -> preface.append(line).append(System.lineSeparator()));
-            var notes = new RunNotes(preface.toString(), choice.remark());
-            return RunProgress.run(plan, store.folder(), terminal, notes, out).exitCode();
+        TestPlan plan = plans.apply(0);
+        try (var console = RunConsole.open(out(), Terminal.standard(err()), notes)) {
+            if (limits.isSingleRun()) {
+                swarm.describe(plan).ifPresent(notes::add);
+                CompletedRun completed = RunProgress.run(RunSummary.seededTitle(plan), plan, store.folder(), console);
+                return console.exitCode(completed.verdict().exitCode());
+            }
+            String title = swarm.describeSeries(settings).orElseGet(() -> RunSummary.title(plan));
+            SeriesResults results = SeriesProgress.run(title, plans, limits, store.folder(), console);
+            return console.exitCode(results.worst().exitCode());
         }
-        var notes = new RunNotes(preface.toString(), choice.remark());
-        String title = swarm.describeSeries(settings).orElseGet(() -> RunSummary.title(plans.apply(0)));
-        return SeriesProgress.run(title, plans, limits, store.folder(), terminal, notes, out)
-                .exitCode();
     }
 
     /** Returns the settings that options name, which no seed draws. */
     private Set<Setting> named() {
-        Set<Setting> named = RunOptions.named(spec, Set.of());
+        Set<Setting> named = RunOptions.named(spec(), Set.of());
         if (schedule.isPresent()) {
             named.addAll(List.of(Setting.FAULTS, Setting.DENSITY, Setting.NODES, Setting.SHORTCUTS));
         }

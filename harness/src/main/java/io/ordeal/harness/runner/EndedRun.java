@@ -52,12 +52,23 @@ public record EndedRun(
 
     /** How a run ended, from good to bad. A run that broke may have missed anything but a violation. */
     public enum Outcome {
-        VALID,
-        VACUOUS,
-        UNKNOWN,
+        VALID(Verdict.VALID.exitCode()),
+        VACUOUS(Verdict.VACUOUS.exitCode()),
+        UNKNOWN(Verdict.UNKNOWN.exitCode()),
         /** The cluster or the harness failed. */
-        BROKEN,
-        INVALID;
+        BROKEN(255),
+        INVALID(Verdict.INVALID.exitCode());
+
+        private final int exitCode;
+
+        Outcome(int exitCode) {
+            this.exitCode = exitCode;
+        }
+
+        /** That of a command whose worst run has ended in this way. */
+        public int exitCode() {
+            return exitCode;
+        }
 
         /** Returns the worse of the two. */
         public Outcome worst(Outcome other) {

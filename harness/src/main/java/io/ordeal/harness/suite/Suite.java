@@ -39,6 +39,7 @@ public final class Suite implements AutoCloseable {
     private final long started = System.nanoTime();
     private long summarised = started;
     private int brokenInARow;
+    private Optional<Exception> failure = Optional.empty();
 
     /** Whether a limit other than the time is reached. Asked at every event. */
     private volatile boolean over;
@@ -118,19 +119,17 @@ public final class Suite implements AutoCloseable {
         return limits.time().map(time -> time.minus(elapsed()));
     }
 
-    /**
-     * A suite that has ended.
-     *
-     * @param failure what ended it, such as a full disk
-     */
-    public record Ended(SuiteSummary summary, Optional<Exception> failure) {}
+    /** What has ended the suite, or has kept it from writing its summary, such as a full disk. */
+    public Optional<Exception> failure() {
+        return failure;
+    }
 
     /**
      * Performs the runs until all are over, a limit is reached, or {@code interrupt} returns true. The summary is written in
      * any case, and from time to time, so that a killed suite leaves one.
      */
-    public Ended perform(BooleanSupplier interrupt, Listener listener) {
-        Optional<Exception> failure = Optional.empty();
+    public SuiteSummary perform(BooleanSupplier interrupt, Listener listener) {
+
         try {
             folder.removeUnfinished(finished);
             folder.writeSummary(summary(Ending.INTERRUPTED, "was killed"));
@@ -155,7 +154,7 @@ public final class Suite implements AutoCloseable {
         } catch (IOException e) {
             failure = failure.or(() -> Optional.of(e));
         }
-        return new Ended(summary, failure);
+        return summary;
     }
 
     private PrimitiveIterator.OfLong numbers() {

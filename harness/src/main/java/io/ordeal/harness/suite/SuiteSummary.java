@@ -2,6 +2,7 @@ package io.ordeal.harness.suite;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -179,14 +180,15 @@ public record SuiteSummary(
         }
     }
 
-    /**
-     * Returns in one word what came of the whole suite: its outcome, {@code BROKEN} or {@code INTERRUPTED}. Only a violation counts
-     * if the suite has not run to its end.
-     */
+    /** Returns whether the outcome is that of the whole suite. Only a violation is, if the suite has not run to its end. */
+    @JsonIgnore
+    public boolean isDecided() {
+        return outcome == Outcome.INVALID || ending == Ending.COMPLETE || ending == Ending.FAILURES;
+    }
+
+    /** Returns in one word what came of the whole suite: its outcome, {@code BROKEN} or {@code INTERRUPTED}. */
     public String result() {
-        return outcome == Outcome.INVALID || ending == Ending.COMPLETE || ending == Ending.FAILURES
-                ? outcome.name()
-                : ending.name();
+        return isDecided() ? outcome.name() : ending.name();
     }
 
     /** Returns the failures that count, and the combinations with each, by title; the worst first. */

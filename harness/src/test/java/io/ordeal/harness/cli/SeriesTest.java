@@ -40,9 +40,12 @@ class SeriesTest {
         var err = new StringWriter();
         var terminal = new Terminal(new PrintWriter(err, true), false, System::nanoTime);
         var limits = new SeriesProgress.Limits(runs, Optional.empty());
-        int code = SeriesProgress.run("runs", plans, limits, store, terminal, RunNotes.NONE, new PrintWriter(out, true))
-                .exitCode();
-        return new CommandResult(code, out.toString(), err.toString());
+        try (var console = RunConsole.open(new PrintWriter(out, true), terminal, new RunNotes())) {
+            int code = console.exitCode(SeriesProgress.run("runs", plans, limits, store, console)
+                    .worst()
+                    .exitCode());
+            return new CommandResult(code, out.toString(), err.toString());
+        }
     }
 
     private List<Path> kept() throws IOException {

@@ -4,6 +4,7 @@ import io.ordeal.harness.cli.CommandException;
 import io.ordeal.harness.cli.CountConverter;
 import io.ordeal.harness.cli.DurationConverter;
 import io.ordeal.harness.cli.MemorySizeConverter;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.lab.bench.CheckerBench;
@@ -19,12 +20,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures the checker. */
 @Command(
@@ -54,8 +52,6 @@ import picocli.CommandLine.Spec;
             "  porcupine  time of Porcupine's search over ours; a lower bound if it ran out",
             "             of time"
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Takes about an hour, with --quick about a minute. Missed goals do not change the exit code.",
@@ -67,7 +63,7 @@ import picocli.CommandLine.Spec;
             "  ordeal bench checker --rows compare",
             "  ordeal bench checker --rows list-append --elle elle-cli-standalone.jar"
         })
-final class BenchCheckerCommand implements Callable<Integer> {
+final class BenchCheckerCommand extends Subcommand {
 
     private static final Duration QUICK_LIMIT = Duration.ofSeconds(10);
     private static final int QUICK_RUNS = 3;
@@ -122,9 +118,6 @@ final class BenchCheckerCommand implements Callable<Integer> {
     @Mixin
     private BenchReport.Output output = new BenchReport.Output();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
         List<Row> rows = rows();
@@ -141,7 +134,7 @@ final class BenchCheckerCommand implements Callable<Integer> {
             }
             return 0;
         } catch (ContradictionException contradiction) {
-            spec.commandLine().getErr().println("ordeal: wrong verdict of the checker: " + contradiction.getMessage());
+            err().println("ordeal: wrong verdict of the checker: " + contradiction.getMessage());
             return CommandException.BROKEN;
         }
     }

@@ -1,11 +1,11 @@
 package io.ordeal.lab.cli;
 
 import io.ordeal.harness.cli.CommandException;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.lab.bench.RepeatedTiming;
 import io.ordeal.lab.bench.interpreter.InterpreterBench;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,15 +20,13 @@ import picocli.CommandLine.Option;
             "  per second             operations a second, in real time",
             "  processor time of one  what all threads take for an operation"
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  ordeal bench interpreter",
             "  ordeal bench interpreter --clients 10 --json interpreter.jsonl"
         })
-final class BenchInterpreterCommand implements Callable<Integer> {
+final class BenchInterpreterCommand extends Subcommand {
 
     private static final int OPERATIONS = 500_000;
 

@@ -2,6 +2,7 @@ package io.ordeal.lab.cli;
 
 import io.ordeal.docker.system.SystemUnderTest.Benchmarked;
 import io.ordeal.harness.cli.CommandException;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.lab.bench.BenchResult;
 import io.ordeal.lab.bench.server.LoadComparison;
 import io.ordeal.lab.bench.server.LoadSpec;
@@ -14,13 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures the server. */
 @Command(
@@ -36,8 +34,6 @@ import picocli.CommandLine.Spec;
             "  p50 …      latency percentiles of all rounds",
             "  failures   error responses and lost connections of both systems",
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Takes about 25 minutes, with --quick about eight. Missed goals do not change the exit code.",
@@ -47,7 +43,7 @@ import picocli.CommandLine.Spec;
             "  ordeal bench server --rows put,leader --json server.jsonl",
             "  ordeal bench server --folder /mnt/disk"
         })
-final class BenchServerCommand implements Callable<Integer> {
+final class BenchServerCommand extends Subcommand {
 
     private static final int WATCHERS = 10_000;
 
@@ -69,9 +65,6 @@ final class BenchServerCommand implements Callable<Integer> {
 
     @Mixin
     private BenchReport.Output output = new BenchReport.Output();
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     /** A measurement on running nodes. */
     @FunctionalInterface
@@ -116,9 +109,7 @@ final class BenchServerCommand implements Callable<Integer> {
         }
         for (Benchmarked system : ServerBench.systems()) {
             if (system.command().isEmpty()) {
-                spec.commandLine()
-                        .getErr()
-                        .printf("%s is not installed and is skipped (%s)%n", system.name(), system.installation());
+                err().printf("%s is not installed and is skipped (%s)%n", system.name(), system.installation());
             }
         }
         ServerBenchOptions effort = quick ? ServerBenchOptions.quick() : ServerBenchOptions.full();

@@ -1,6 +1,7 @@
 package io.ordeal.lab.cli;
 
 import io.ordeal.harness.cli.CommandException;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.lab.bench.StartBench;
 import io.ordeal.lab.bench.StartBench.Result;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,10 +24,8 @@ import picocli.CommandLine.Option;
             "  median ms, fastest ms  elapsed time",
             "  processor ms           processor time, the mean; 0 where the system does not tell"
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {"", "Examples:", "  ordeal bench start", "  ordeal bench start --runs 5 --json start.jsonl"})
-final class BenchStartCommand implements Callable<Integer> {
+final class BenchStartCommand extends Subcommand {
 
     /** System property with the path of the script that has started this process. */
     private static final String LAUNCHER = "ordeal.launcher";

@@ -2,6 +2,7 @@ package io.ordeal.lab.cli;
 
 import io.ordeal.harness.cli.CommandException;
 import io.ordeal.harness.cli.CountConverter;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.harness.cli.Terminal;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.lab.published.BugResult;
@@ -10,18 +11,14 @@ import io.ordeal.lab.published.PublishedBug;
 import io.ordeal.lab.published.PublishedBugTests;
 import io.ordeal.lab.published.TestResult;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Finds published bugs of other systems again. */
 @Command(
@@ -32,8 +29,6 @@ import picocli.CommandLine.Spec;
             "It needs a clone of the repository and Maven, and a Docker engine for all systems that",
             "are not simulated."
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
@@ -43,7 +38,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0, or 1 if no try has found a bug, or a system without it was not valid in one."
         })
-final class FoundAgainCommand implements Callable<Integer> {
+final class FoundAgainCommand extends Subcommand {
 
     @Parameters(paramLabel = "BUG", description = "Names of bugs (default: all)")
     private List<String> names = List.of();
@@ -70,36 +65,32 @@ final class FoundAgainCommand implements Callable<Integer> {
             description = "Write a page in Markdown with these results, and those in the file of --json")
     private Optional<Path> page = Optional.empty();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        var terminal = Terminal.standard(spec.commandLine().getErr());
+        var terminal = Terminal.standard(err());
         terminal.transientStatus("compiling the tests …");
         var tests = PublishedBugTests.compile(project());
         List<PublishedBug> bugs = named(tests.bugs());
         terminal.clear();
         if (list) {
-            bugs.forEach(bug -> out.println("%s%n    %s: %s%n    known from: %s, %s"
+            bugs.forEach(bug -> out().println("%s%n    %s: %s%n    known from: %s, %s"
                     .formatted(bug.name(), bug.system(), bug.published(), bug.source(), bug.link())));
             return 0;
         }
         boolean all = true;
         var results = new ArrayList<BugResult>();
         for (PublishedBug bug : bugs) {
-            out.println("%s: %s".formatted(bug.name(), bug.system()));
+            out().println("%s: %s".formatted(bug.name(), bug.system()));
             var found = new ArrayList<TestResult>();
             var valid = new ArrayList<TestResult>();
             for (long number = 1; number <= tries; number++) {
                 terminal.transientStatus("%s   try %,d of %,d".formatted(bug.name(), number, tries));
                 found.add(tests.find(bug));
                 terminal.clear();
-                print(out, found.getLast(), "found", "not found");
+                print(found.getLast(), "found", "not found");
                 valid.add(tests.validate(bug));
                 terminal.clear();
-                print(out, valid.getLast(), bug.valid() + ": valid", bug.valid() + ": not valid");
+                print(valid.getLast(), bug.valid() + ": valid", bug.valid() + ": not valid");
                 write(results, new BugResult(bug, TestPlan.harness(), found, valid));
             }
             all &= found.stream().anyMatch(TestResult::passed) && valid.stream().allMatch(TestResult::passed);
@@ -127,10 +118,10 @@ final class FoundAgainCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static void print(PrintWriter out, TestResult result, String passed, String failed) {
-        out.println("  %s, %s".formatted(result.passed() ? passed : failed, BugResult.text(result.seconds())));
-        result.message().lines().forEach(line -> out.println("    " + line));
-        out.flush();
+    private void print(TestResult result, String passed, String failed) {
+        out().println("  %s, %s".formatted(result.passed() ? passed : failed, BugResult.text(result.seconds())));
+        result.message().lines().forEach(line -> out().println("    " + line));
+        out().flush();
     }
 
     private void write(List<BugResult> results, BugResult latest) throws IOException {

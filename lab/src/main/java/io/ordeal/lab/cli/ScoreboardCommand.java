@@ -4,6 +4,7 @@ import io.ordeal.harness.cli.CommandException;
 import io.ordeal.harness.cli.CountConverter;
 import io.ordeal.harness.cli.DurationConverter;
 import io.ordeal.harness.cli.Interrupt;
+import io.ordeal.harness.cli.Subcommand;
 import io.ordeal.harness.cli.Terminal;
 import io.ordeal.harness.cli.WorkloadConverter;
 import io.ordeal.harness.cluster.SupportedFaults;
@@ -24,7 +25,6 @@ import io.ordeal.lab.scoreboard.View;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,14 +32,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Measures how soon the harness finds bugs that are seeded into the server. */
 @Command(
@@ -54,8 +51,6 @@ import picocli.CommandLine.Spec;
             "",
             "In the end the correct server runs with the same seeds; each violation there is a false alarm."
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {
             "",
             "Examples:",
@@ -66,7 +61,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0, or 1 if the correct server was invalid."
         })
-final class ScoreboardCommand implements Callable<Integer> {
+final class ScoreboardCommand extends Subcommand {
 
     private static final Duration LIMIT_IN_CONTAINERS = Duration.ofMinutes(5);
 
@@ -166,20 +161,16 @@ final class ScoreboardCommand implements Callable<Integer> {
             description = "Write a page in Markdown with these results, and those in the file of --json")
     private Optional<Path> page = Optional.empty();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
         List<SeededBug> bugs = bugs();
         if (list) {
-            bugs.forEach(bug -> out.println(
-                    "%s%n    %s%n    known from: %s".formatted(bug.name(), bug.description(), bug.source())));
+            bugs.forEach(bug -> out().println(
+                            "%s%n    %s%n    known from: %s".formatted(bug.name(), bug.description(), bug.source())));
             return 0;
         }
         RunSeries.require(plan(seed));
-        var terminal = Terminal.standard(spec.commandLine().getErr());
+        var terminal = Terminal.standard(err());
         Path folder = store.isPresent() ? store.get() : Files.createTempDirectory("ordeal-scoreboard-");
         var rows = new ArrayList<ScoreboardRow>();
         try (var interrupt = Interrupt.watch(terminal)) {
@@ -196,7 +187,7 @@ final class ScoreboardCommand implements Callable<Integer> {
                     rows,
                     line -> {
                         terminal.clear();
-                        out.println(line);
+                        out().println(line);
                     },
                     interrupt);
             boolean falseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.sum(SeedSeries::invalid) > 0);

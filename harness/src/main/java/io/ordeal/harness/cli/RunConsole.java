@@ -1,0 +1,47 @@
+package io.ordeal.harness.cli;
+
+import io.ordeal.harness.runner.EndedRun;
+import io.ordeal.harness.runner.EndedRun.Outcome;
+import java.io.PrintWriter;
+
+/**
+ * Where a command shows its runs, and how it ends: with a violation before all else, then with a signal, then with a failure, and
+ * otherwise with what the runs have found. As long as it is open, a signal only asks the runs to end.
+ *
+ * @param out for results
+ * @param terminal for progress
+ */
+record RunConsole(PrintWriter out, Terminal terminal, RunNotes notes, Interrupt interrupt) implements AutoCloseable {
+
+    static RunConsole open(PrintWriter out, Terminal terminal, RunNotes notes) {
+        return new RunConsole(out, terminal, notes, Interrupt.watch(terminal));
+    }
+
+    /** Prints what is about to run. */
+    void title(String text) {
+        terminal.line(notes.above(text));
+    }
+
+    /** Notes a run that is over, since the process may end before its series does. */
+    void ended(EndedRun run) {
+        if (run.outcome() == Outcome.INVALID) {
+            interrupt.violationFound();
+        }
+    }
+
+    /** Prints why the runs or their files are not complete. */
+    void failed(Throwable problem) {
+        interrupt.failed(terminal.failure(problem));
+    }
+
+    /** Returns the exit code of a command whose runs have found this. */
+    int exitCode(int found) {
+        return interrupt.exitCode(found);
+    }
+
+    @Override
+    public void close() {
+        terminal.clear();
+        interrupt.close();
+    }
+}
