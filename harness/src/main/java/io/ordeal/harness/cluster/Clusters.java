@@ -32,6 +32,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -225,12 +226,7 @@ public final class Clusters {
 
     private static OpenCluster programs(TestPlan plan, Path nodes) {
         SimulatedStore cluster = SimulatedStore.start(plan, nodes);
-        return switch (StoreDefinition.parse(plan.definition()).access()) {
-            case Requests requests -> withRequests(plan, requests, cluster, () -> {});
-            case EtcdApi _ -> withEtcdApi(plan, cluster, () -> {});
-            case Database database -> ConnectedClients.open(plan, database, cluster, cluster::clients, () -> {});
-            case ClientProgram _ -> throw new IllegalStateException("requireJava has refused it");
-        };
+        return withClients(plan, cluster, cluster::clients, () -> {});
     }
 
     /** Writes the same files as servers with an event log. */
@@ -259,17 +255,7 @@ public final class Clusters {
                 if (hasDiskFaults(plan)) {
                     cluster.loseUnsyncedWrites();
                 }
-                if (plan.definition().isEmpty()) {
-                    return withEtcdApi(plan, cluster, engine::close);
-                }
-                return switch (StoreDefinition.parse(plan.definition()).access()) {
-                    case Requests requests -> withRequests(plan, requests, cluster, engine::close);
-                    case ClientProgram program ->
-                        ConnectedClients.open(plan, program, cluster, cluster::clients, engine::close);
-                    case Database database ->
-                        ConnectedClients.open(plan, database, cluster, cluster::clients, engine::close);
-                    case EtcdApi _ -> withEtcdApi(plan, cluster, engine::close);
-                };
+                return withClients(plan, cluster, cluster::clients, engine::close);
             } catch (RuntimeException e) {
                 engine.close();
                 throw e;
@@ -293,11 +279,29 @@ public final class Clusters {
                 : workload -> HttpClient.of(cluster, workload.calls(plan));
     }
 
+    /**
+     * Returns a cluster with the clients that its system asks for. That of a store that a user has described answers them by then.
+     *
+     * @param addresses where nodes serve clients
+     */
+    private static OpenCluster withClients(
+            TestPlan plan, HttpCluster cluster, Function<NodeName, InetSocketAddress> addresses, Runnable afterClose) {
+        var connected = new ConnectedClients(plan, cluster, addresses, afterClose);
+        if (plan.definition().isEmpty()) {
+            return withEtcdApi(plan, cluster, afterClose);
+        }
+        return switch (StoreDefinition.parse(plan.definition()).access()) {
+            case Requests requests -> withRequests(plan, requests, cluster, afterClose);
+            case ClientProgram program -> connected.open(program);
+            case Database database -> connected.open(database);
+            case EtcdApi _ -> withEtcdApi(plan, cluster, afterClose);
+        };
+    }
+
     private static OpenCluster withEtcdApi(TestPlan plan, HttpCluster cluster, Runnable afterClose) {
         return new OpenCluster(cluster, clients(plan, cluster), List::of, System::nanoTime, afterClose);
     }
 
-    /** Returns a cluster of a store that a user has described, once it answers requests. */
     private static OpenCluster withRequests(
             TestPlan plan, Requests requests, HttpCluster cluster, Runnable afterClose) {
         try {

@@ -43,39 +43,27 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.logging.LogManager;
 
-/** Clients of stores that users describe, one for each client thread: programs, or connections of JDBC. */
-final class ConnectedClients {
+/**
+ * Clients of stores that users describe, one for each client thread: programs, or connections of JDBC.
+ *
+ * @param addresses where nodes serve clients
+ * @param afterClose releases what the cluster runs on
+ */
+record ConnectedClients(
+        TestPlan plan, Cluster cluster, Function<NodeName, InetSocketAddress> addresses, Runnable afterClose) {
 
     /** How long a client may take until it is connected to its node. */
     private static final Duration FIRST_CLIENT = Duration.ofSeconds(30);
 
-    private ConnectedClients() {}
-
-    /**
-     * Starts programs.
-     *
-     * @param addresses where nodes serve clients
-     */
-    static OpenCluster open(
-            TestPlan plan,
-            ClientProgram program,
-            Cluster cluster,
-            Function<NodeName, InetSocketAddress> addresses,
-            Runnable afterClose) {
-        return connected(
-                plan,
-                cluster,
-                afterClose,
-                node -> {
-                    var values = values(node, addresses.apply(node));
-                    return new ProgramClient(
-                            folder(plan),
-                            program.command().stream()
-                                    .map(word -> word.fill(values))
-                                    .toList());
-                },
-                new ProgramClient.Calls(Workloads.of(plan)),
-                () -> {});
+    /** Starts programs. */
+    OpenCluster open(ClientProgram program) {
+        BlockingClients.Opening<ProgramClient> opening = node -> {
+            var values = values(node);
+            return new ProgramClient(
+                    folder(plan),
+                    program.command().stream().map(word -> word.fill(values)).toList());
+        };
+        return connected(opening, new ProgramClient.Calls(Workloads.of(plan)), () -> {});
     }
 
     /** Returns the folder of the file that describes the store. A run may have been made elsewhere. */
@@ -87,24 +75,19 @@ final class ConnectedClients {
     }
 
     /** Connects to a database, prepares it, and tries its statements. */
-    static OpenCluster open(
-            TestPlan plan,
-            Database database,
-            Cluster cluster,
-            Function<NodeName, InetSocketAddress> addresses,
-            Runnable afterClose) {
+    OpenCluster open(Database database) {
         Driver driver = driver(plan, database);
         BlockingClients.Opening<Connection> opening = node -> {
-            Connection connection = Objects.requireNonNull(
-                    driver.connect(database.url().fill(values(node, addresses.apply(node))), new Properties()));
+            Connection connection =
+                    Objects.requireNonNull(driver.connect(database.url().fill(values(node)), new Properties()));
             connection.setTransactionIsolation(database.isolation());
             return connection;
         };
         Workload workload = Workloads.of(plan);
-        return connected(plan, cluster, afterClose, opening, new DatabaseCalls(database, workload), () -> {
+        return connected(opening, new DatabaseCalls(database, workload), () -> {
             long began = cluster.timeline().nanos();
             for (Workload part : workload.parts()) {
-                prepare(plan, database, part, cluster, opening);
+                prepare(database, part, opening);
                 for (NodeName node : cluster.nodes()) {
                     try (Connection connection = opening.open(node)) {
                         new StatementTrial(node, connection, new DatabaseCalls(database, part), cluster.timeline())
@@ -116,12 +99,7 @@ final class ConnectedClients {
     }
 
     /** Prepares a database through the first node that lets clients do so: replicas follow. */
-    private static void prepare(
-            TestPlan plan,
-            Database database,
-            Workload part,
-            Cluster cluster,
-            BlockingClients.Opening<Connection> opening)
+    private void prepare(Database database, Workload part, BlockingClients.Opening<Connection> opening)
             throws Exception {
         Set<String> statements = DescribedWorkloads.operations(part).stream()
                 .flatMap(operation -> database.setup(operation).stream())
@@ -216,7 +194,8 @@ final class ConnectedClients {
         }
     }
 
-    private static SortedMap<String, String> values(NodeName node, InetSocketAddress address) {
+    private SortedMap<String, String> values(NodeName node) {
+        InetSocketAddress address = addresses.apply(node);
         return new TreeMap<>(Map.of(
                 "node", node.value(),
                 "number", node.value().substring(1),
@@ -230,13 +209,8 @@ final class ConnectedClients {
         void run() throws Exception;
     }
 
-    private static <C> OpenCluster connected(
-            TestPlan plan,
-            Cluster cluster,
-            Runnable afterClose,
-            BlockingClients.Opening<C> opening,
-            BlockingClients.Calls<C> calls,
-            Preparation preparation) {
+    private <C> OpenCluster connected(
+            BlockingClients.Opening<C> opening, BlockingClients.Calls<C> calls, Preparation preparation) {
         var clients = new BlockingClients<>(
                 opening,
                 BlockingClients.Routing.NONE,

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
@@ -63,12 +64,17 @@ public final class PlanJson {
     private PlanJson() {}
 
     public static String write(TestPlan plan) {
+        return indented(JSON, plan);
+    }
+
+    /** Returns JSON as the files of a run have it: each field and element on a line, which ends alike on every system. */
+    public static String indented(ObjectMapper mapper, Object value) {
         var indenter = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
         try {
-            return JSON.writer(printer).writeValueAsString(plan) + "\n";
+            return mapper.writer(printer).writeValueAsString(value) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write the plan as JSON: " + plan, e);
+            throw new IllegalStateException("cannot write as JSON: " + value, e);
         }
     }
 

@@ -11,6 +11,8 @@ import io.ordeal.nemesis.schedule.FaultPackages;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Plans as commands that work on another machine: they need no file but that of a store of one's own. */
 public final class TestCommandLine {
@@ -25,25 +27,27 @@ public final class TestCommandLine {
         TestPlan defaults =
                 TestPlan.builder().cluster(plan.cluster()).faults("none").build();
         var words = new StringJoiner(" ", ShellCommand.ordeal("test") + " ", "");
+        BiConsumer<String, Function<TestPlan, Object>> option = (name, value) -> {
+            if (!value.apply(plan).equals(value.apply(defaults))) {
+                words.add(name + " " + value.apply(plan));
+            }
+        };
         words.add("--cluster " + (plan.cluster() == ClusterKind.SIM ? "sim" : "docker"));
         words.add("--seed " + plan.seed());
-        add(words, "--system", ShellCommand.quoted(plan.system()), defaults.system());
-        add(words, "--workload", plan.workload(), defaults.workload());
-        add(words, "--reads", plan.reads() == Reads.LOCAL ? "local" : "quorum", "quorum");
-        add(words, "--shortcuts", plan.shortcuts().stream().map(Shortcut::word).collect(joining(",")), "");
-        add(words, "--nodes", plan.nodes(), defaults.nodes());
-        add(words, "--keys", plan.keys(), defaults.keys());
-        add(words, "--concurrency", plan.concurrency(), defaults.concurrency());
-        add(words, "--rate", number(plan.rate()), number(defaults.rate()));
-        add(words, "--time-limit", Durations.write(plan.timeLimit()), Durations.write(defaults.timeLimit()));
-        add(words, "--op-timeout", Durations.write(plan.opTimeout()), Durations.write(defaults.opTimeout()));
-        add(
-                words,
-                "--recovery-limit",
-                Durations.write(plan.recoveryLimit()),
-                Durations.write(defaults.recoveryLimit()));
+        option.accept("--system", it -> ShellCommand.quoted(it.system()));
+        option.accept("--workload", TestPlan::workload);
+        option.accept("--reads", it -> it.reads() == Reads.LOCAL ? "local" : "quorum");
+        option.accept(
+                "--shortcuts", it -> it.shortcuts().stream().map(Shortcut::word).collect(joining(",")));
+        option.accept("--nodes", TestPlan::nodes);
+        option.accept("--keys", TestPlan::keys);
+        option.accept("--concurrency", TestPlan::concurrency);
+        option.accept("--rate", it -> number(it.rate()));
+        option.accept("--time-limit", it -> Durations.write(it.timeLimit()));
+        option.accept("--op-timeout", it -> Durations.write(it.opTimeout()));
+        option.accept("--recovery-limit", it -> Durations.write(it.recoveryLimit()));
         words.add(faults(plan));
-        add(words, "--density", number(plan.density()), number(defaults.density()));
+        option.accept("--density", it -> number(it.density()));
         if (!plan.availability()) {
             words.add("--no-availability");
         }
@@ -51,12 +55,6 @@ public final class TestCommandLine {
             words.add("--no-fail-fast");
         }
         return words.toString();
-    }
-
-    private static void add(StringJoiner words, String option, Object value, Object unless) {
-        if (!value.equals(unless)) {
-            words.add(option + " " + value);
-        }
     }
 
     private static String number(double value) {

@@ -51,7 +51,13 @@ final class Layout {
                 .with("class", "scroll");
     }
 
-    static Markup heads(String... names) {
+    static Markup heads(Object... names) {
         return Markup.all(Stream.of(names).map(name -> Markup.of("th", name)).toArray());
+    }
+
+    /** Returns a row with a cell for each of these. */
+    static Markup row(Object... cells) {
+        return Markup.of(
+                "tr", Stream.of(cells).map(cell -> Markup.of("td", cell)).toList());
     }
 }

@@ -6,27 +6,27 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** The plan and the results of a run as names and texts, whichever version has written them. */
-final class RunDetails {
+/**
+ * The plan and the results of a run as names and texts, whichever version has written them.
+ *
+ * @param explanation why the run is invalid, in some sentences; empty if that is not known
+ * @param fields the findings, the figures and the plan, in this order
+ */
+record RunDetails(String outcome, String explanation, Map<String, String> fields) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final String outcome;
-    private final String explanation;
-    private final Map<String, String> fields = new LinkedHashMap<>();
-
-    RunDetails(StoreFiles files, Path run) {
-        this.outcome = StoredRun.read(files.root(), run).outcome();
+    static RunDetails read(StoreFiles files, Path run) {
+        var fields = new LinkedHashMap<String, String>();
         String folder = files.relative(run);
         JsonNode results = read(files.find(folder + "/results.json"));
-        this.explanation = text(results.path("explanations").path(0).path("sentences"), " ");
+
         results.path("findings")
                 .forEach(finding -> fields.put(
                         finding.path("checker").asText(),
@@ -41,6 +41,8 @@ final class RunDetails {
         read(files.find(folder + "/plan.json"))
                 .properties()
                 .forEach(field -> fields.put(field.getKey(), text(field.getValue())));
+        String explanation = text(results.path("explanations").path(0).path("sentences"), " ");
+        return new RunDetails(StoredRun.read(files.root(), run).outcome(), explanation, fields);
     }
 
     private static JsonNode read(Optional<Path> file) {
@@ -74,19 +76,5 @@ final class RunDetails {
         var parts = new StringJoiner(separator);
         values.forEach(part -> parts.add(text(part)));
         return parts.toString();
-    }
-
-    String outcome() {
-        return outcome;
-    }
-
-    /** Why the run is invalid, in some sentences; empty if that is not known. */
-    String explanation() {
-        return explanation;
-    }
-
-    /** The findings, the figures and the plan, in this order. */
-    Map<String, String> fields() {
-        return Collections.unmodifiableMap(fields);
     }
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -125,18 +126,15 @@ record RunPages(StoreFiles files, RunIndex index) {
 
     private Markup run(Path folder) throws IOException {
         String path = files.relative(folder);
-        var details = new RunDetails(files, folder);
+        var details = RunDetails.read(files, folder);
         boolean hasReport = files.find(path + "/report.html").isPresent();
         var contents = new ArrayList<Markup>();
         for (Path file : StoreFiles.files(folder)) {
-            contents.add(Markup.of(
-                    "tr",
-                    Markup.of(
-                            "td",
-                            link(
-                                    address("file", files.relative(file)),
-                                    folder.relativize(file).toString())),
-                    Markup.of("td", String.format(Locale.ROOT, "%,d bytes", Files.size(file)))));
+            contents.add(Layout.row(
+                    link(
+                            address("file", files.relative(file)),
+                            folder.relativize(file).toString()),
+                    String.format(Locale.ROOT, "%,d bytes", Files.size(file))));
         }
         return Layout.page(
                 path,
@@ -152,36 +150,32 @@ record RunPages(StoreFiles files, RunIndex index) {
                 table(
                         Markup.NONE,
                         details.fields().entrySet().stream()
-                                .map(field -> Markup.of(
-                                        "tr", Markup.of("td", field.getKey()), Markup.of("td", field.getValue())))
+                                .map(field -> Layout.row(field.getKey(), field.getValue()))
                                 .toList()),
                 Markup.of("h2", "Files"),
                 table(heads("file", "size"), contents));
     }
 
-    /** Shows two runs side by side; empty if there are not two such runs. */
-    Optional<Markup> comparison(List<String> paths) {
+    /** Shows two runs side by side. */
+    Markup comparison(List<String> paths) {
         List<Path> two =
                 paths.stream().flatMap(path -> files.findRun(path).stream()).toList();
         if (two.size() != 2) {
-            return Optional.of(Layout.page("Compare", Markup.of("p", "Choose two runs in the list of runs.")));
+            return Layout.page("Compare", Markup.of("p", "Choose two runs in the list of runs."));
         }
-        var one = new RunDetails(files, two.getFirst());
-        var other = new RunDetails(files, two.getLast());
-        var names = new ArrayList<>(one.fields().keySet());
-        other.fields().keySet().stream().filter(name -> !names.contains(name)).forEach(names::add);
+        var one = RunDetails.read(files, two.getFirst());
+        var other = RunDetails.read(files, two.getLast());
+        var names = new LinkedHashSet<>(one.fields().keySet());
+        names.addAll(other.fields().keySet());
         var rows = new ArrayList<Markup>();
         for (String name : names) {
             String ours = one.fields().getOrDefault(name, "");
             String theirs = other.fields().getOrDefault(name, "");
-            Markup row = Markup.of("tr", Markup.of("td", name), Markup.of("td", ours), Markup.of("td", theirs));
+            Markup row = Layout.row(name, ours, theirs);
             rows.add(ours.equals(theirs) ? row.with("class", "same") : row);
         }
-        Markup head = Markup.all(
-                Markup.of("th"),
-                Markup.of("th", title(two.getFirst(), one)),
-                Markup.of("th", title(two.getLast(), other)));
-        return Optional.of(Layout.page("Compare", table(head, rows)));
+        Markup head = heads("", title(two.getFirst(), one), title(two.getLast(), other));
+        return Layout.page("Compare", table(head, rows));
     }
 
     private Markup title(Path run, RunDetails details) {

@@ -1,5 +1,6 @@
 package io.ordeal.harness.serve;
 
+import io.ordeal.harness.store.RunFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class StoreFiles {
 
     /** Returns the path of a file as links have it. */
     String relative(Path file) {
-        return root.relativize(file).toString().replace('\\', '/');
+        return RunFolder.relative(root, file);
     }
 
     /** Returns the files in a folder and its subfolders. Symbolic links are left out. */
@@ -59,9 +60,7 @@ final class StoreFiles {
     static void zip(Path run, OutputStream out) throws IOException {
         try (var zip = new ZipOutputStream(out)) {
             for (Path file : files(run)) {
-                String name = run.getFileName() + "/"
-                        + run.relativize(file).toString().replace('\\', '/');
-                zip.putNextEntry(new ZipEntry(name));
+                zip.putNextEntry(new ZipEntry(run.getFileName() + "/" + RunFolder.relative(run, file)));
                 Files.copy(file, zip);
                 zip.closeEntry();
             }

@@ -99,7 +99,7 @@ public final class StoreServer implements AutoCloseable {
         return switch (parts[0]) {
             case "" -> Optional.of(StoreResponse.page(200, runs.list(query)));
             case "store.css" -> Optional.of(StoreResponse.text(200, "text/css; charset=utf-8", style()));
-            case "compare" -> runs.comparison(query.all("run")).map(page -> StoreResponse.page(200, page));
+            case "compare" -> Optional.of(StoreResponse.page(200, runs.comparison(query.all("run"))));
             case "run" -> runs.run(rest).map(page -> StoreResponse.page(200, page));
             case "suites" -> Optional.of(StoreResponse.page(200, suites.trends()));
             case "suite" -> suites.suite(rest).map(page -> StoreResponse.page(200, page));

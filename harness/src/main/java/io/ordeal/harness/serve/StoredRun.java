@@ -1,18 +1,21 @@
 package io.ordeal.harness.serve;
 
-import com.fasterxml.jackson.core.JsonFactory;
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ordeal.harness.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 /**
  * What the lists show of a run. Fields that a damaged or old file does not have are empty.
@@ -37,15 +40,14 @@ record StoredRun(
     static final List<String> OUTCOMES = List.of("INVALID", "UNKNOWN", "VACUOUS", "VALID", BROKEN, UNFINISHED);
 
     private static final Pattern TIME = Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)\\.\\d{3}Z");
-    private static final JsonFactory JSON =
-            JsonFactory.builder().enable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     static StoredRun read(Path store, Path folder) {
         Map<String, String> plan = fields(folder.resolve("plan.json"));
         Map<String, String> results = fields(folder.resolve("results.json"));
         String unjudged = Files.exists(folder.resolve("broken.txt")) ? BROKEN : UNFINISHED;
         return new StoredRun(
-                store.relativize(folder).toString().replace('\\', '/'),
+                RunFolder.relative(store, folder),
                 plan.getOrDefault("workload", ""),
                 plan.getOrDefault("system", "ordeal"),
                 plan.getOrDefault("cluster", ""),
@@ -87,10 +89,15 @@ record StoredRun(
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
                 if (name.equals("findings")) {
-                    fields.put(name, String.join("; ", problems(json)));
+                    fields.put(name, problems(json.readValueAsTree()));
                     return fields; // The rest is long, and has nothing for lists.
                 } else if (name.equals("faults") && value == JsonToken.START_ARRAY) {
-                    fields.put(name, String.join(",", texts(json)));
+                    JsonNode faults = json.readValueAsTree();
+                    fields.put(
+                            name,
+                            StreamSupport.stream(faults.spliterator(), false)
+                                    .map(JsonNode::asText)
+                                    .collect(joining(",")));
                 } else if (value.isScalarValue()) {
                     fields.put(name, json.getText());
                 } else {
@@ -103,28 +110,12 @@ record StoredRun(
         return fields;
     }
 
-    private static List<String> texts(JsonParser json) throws IOException {
-        var texts = new ArrayList<String>();
-        while (json.nextToken() != JsonToken.END_ARRAY) {
-            texts.add(json.getText());
-        }
-        return texts;
-    }
-
     /** Returns the summaries of the findings that are not valid. */
-    private static List<String> problems(JsonParser json) throws IOException {
-        var problems = new ArrayList<String>();
-        while (json.nextToken() == JsonToken.START_OBJECT) {
-            var finding = new TreeMap<String, String>();
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String name = json.currentName();
-                json.nextToken();
-                finding.put(name, json.getText());
-            }
-            if (!"VALID".equals(finding.get("verdict"))) {
-                problems.add(finding.get("checker") + ": " + finding.get("summary"));
-            }
-        }
-        return problems;
+    private static String problems(JsonNode findings) {
+        return StreamSupport.stream(findings.spliterator(), false)
+                .filter(finding -> !finding.path("verdict").asText().equals("VALID"))
+                .map(finding -> finding.path("checker").asText() + ": "
+                        + finding.path("summary").asText())
+                .collect(joining("; "));
     }
 }

@@ -19,6 +19,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The pages about suites: one, and what has changed from night to night. */
 record SuitePages(StoreFiles files) {
@@ -37,15 +39,13 @@ record SuitePages(StoreFiles files) {
             return Layout.page("Suites", Markup.of("p", "There is no suite in this store."));
         }
         var rows = new ArrayList<Markup>();
-        rows.add(row("began", shown, suite -> Optional.of(Markup.all(began(suite)))));
-        rows.add(row("all", shown, suite -> Optional.of(outcome(suite.result()))));
-        rows.add(row("runs", shown, suite -> Optional.of(number(suite.runs()))));
-        rows.add(row("operations", shown, suite -> Optional.of(number(suite.operations()))));
-        rows.add(row(
-                "kinds of failures",
-                shown,
-                suite -> Optional.of(number(suite.failures().size()))));
-        rows.add(row("slowest recovery", shown, suite -> Optional.of(Markup.all(slowestRecovery(suite)))));
+        rows.add(row("began", shown, SuitePages::began));
+        rows.add(row("all", shown, suite -> outcome(suite.result())));
+        rows.add(row("runs", shown, suite -> number(suite.runs())));
+        rows.add(row("operations", shown, suite -> number(suite.operations())));
+        rows.add(
+                row("kinds of failures", shown, suite -> number(suite.failures().size())));
+        rows.add(row("slowest recovery", shown, SuitePages::slowestRecovery));
         shown.stream()
                 .flatMap(suite -> suite.failures().keySet().stream())
                 .distinct()
@@ -68,44 +68,35 @@ record SuitePages(StoreFiles files) {
         return suite.began().replace('T', ' ').replaceFirst("(:\\d\\d):.*", "$1");
     }
 
-    /** Returns what a suite has in a row. */
-    @FunctionalInterface
-    private interface Cell {
-        Optional<Markup> of(SuiteSummary suite);
+    private static Markup row(String name, List<SuiteSummary> suites, Function<SuiteSummary, Object> cell) {
+        return Layout.row(
+                Stream.concat(Stream.of(name), suites.stream().map(cell)).toArray());
     }
 
-    private static Markup row(String name, List<SuiteSummary> suites, Cell cell) {
-        return Markup.of(
-                "tr",
-                Markup.of("td", name),
-                suites.stream()
-                        .map(suite -> Markup.of("td", cell.of(suite).orElse(Markup.NONE)))
-                        .toList());
+    private static String runsWith(String failure, SuiteSummary suite) {
+        long runs = suite.runsWith(failure);
+        return runs == 0 ? "" : Count.of(runs, "run");
     }
 
-    private static Optional<Markup> runsWith(String failure, SuiteSummary suite) {
-        return Optional.of(suite.runsWith(failure))
-                .filter(runs -> runs > 0)
-                .map(runs -> Markup.all(Count.of(runs, "run")));
-    }
-
-    private static Optional<Markup> cell(String combination, SuiteSummary suite) {
+    private static Markup cell(String combination, SuiteSummary suite) {
         return suite.combinations().stream()
                 .filter(each -> each.text().equals(combination))
                 .findFirst()
                 .map(each -> each.runs() == 0
                         ? Markup.of("span", "not run").with("class", "soft")
-                        : outcome(each.outcome().name()));
+                        : outcome(each.outcome().name()))
+                .orElse(Markup.NONE);
     }
 
     private static String slowestRecovery(SuiteSummary suite) {
-        return String.format(
-                Locale.ROOT,
-                "%.1f s",
-                suite.combinations().stream()
-                        .mapToDouble(CombinationSummary::slowestRecoverySeconds)
-                        .max()
-                        .orElse(0));
+        return seconds(suite.combinations().stream()
+                .mapToDouble(CombinationSummary::slowestRecoverySeconds)
+                .max()
+                .orElse(0));
+    }
+
+    private static String seconds(double value) {
+        return String.format(Locale.ROOT, "%.1f s", value);
     }
 
     private static Markup number(long value) {
@@ -127,11 +118,7 @@ record SuitePages(StoreFiles files) {
         var failures = new ArrayList<Markup>();
         suite.failures().forEach((title, combinations) -> {
             failures.add(Markup.of("h2", title, suite.changes().appeared().contains(title) ? " (new)" : ""));
-            for (CombinationSummary combination : combinations) {
-                combination.failures().stream()
-                        .filter(failure -> failure.title().equals(title))
-                        .forEach(failure -> failures.add(failure(failure, combination, folder)));
-            }
+            combinations.forEach(each -> failures.add(failure(each.failure(title), each, folder)));
         });
         return Layout.page(
                 "Suite " + suite.name(),
@@ -161,15 +148,12 @@ record SuitePages(StoreFiles files) {
     }
 
     private static Markup row(CombinationSummary each) {
-        return Markup.of(
-                "tr",
-                Markup.of("td", each.text()),
-                Markup.of(
-                        "td",
-                        each.runs() == 0 ? "not run" : outcome(each.outcome().name())),
-                Markup.of("td", number(each.runs())),
-                Markup.of("td", number(each.operations())),
-                Markup.of("td", String.format(Locale.ROOT, "%.1f s", each.slowestRecoverySeconds())));
+        return Layout.row(
+                each.text(),
+                each.runs() == 0 ? "not run" : outcome(each.outcome().name()),
+                number(each.runs()),
+                number(each.operations()),
+                seconds(each.slowestRecoverySeconds()));
     }
 
     private static Markup failure(Failure failure, CombinationSummary combination, String folder) {

@@ -163,6 +163,11 @@ public record RunFolder(Path path) {
         }
     }
 
+    /** Returns the way from a folder to a file in it, as it is written on every system. */
+    public static String relative(Path folder, Path file) {
+        return folder.relativize(file).toString().replace('\\', '/');
+    }
+
     /** Returns the command that runs the plan again, to be pasted into a shell. */
     public String replayCommand() {
         return ShellCommand.ordeal("replay", argument());

@@ -28,19 +28,17 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
     }
 
     private void title() {
-        line(String.format(
+        paragraph(String.format(
                 Locale.ROOT,
                 "## %s: %s, %s in %s",
                 summary.result(),
                 Count.of(summary.runs(), "run"),
                 Count.of(summary.operations(), "operation"),
                 time(summary.seconds())));
-        line("");
         if (summary.ending() != Ending.COMPLETE) {
-            line("**The suite %s.**".formatted(escaped(summary.remark())));
-            line("");
+            paragraph("**The suite %s.**".formatted(escaped(summary.remark())));
         }
-        line(String.format(
+        paragraph(String.format(
                 Locale.ROOT,
                 "Suite %s, %s, seeds from %d%s, Ordeal %s",
                 escaped(summary.name()),
@@ -51,7 +49,6 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
                 summary.seed(),
                 summary.shard().equals(Shard.WHOLE.toString()) ? "" : ", shard " + summary.shard(),
                 escaped(summary.ordeal())));
-        line("");
     }
 
     private void changes() {
@@ -60,12 +57,10 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
             return;
         }
         if (changes.appeared().isEmpty() && changes.disappeared().isEmpty()) {
-            line("The same failures as in suite %s.".formatted(escaped(changes.since())));
-            line("");
+            paragraph("The same failures as in suite %s.".formatted(escaped(changes.since())));
             return;
         }
-        line("### Since suite %s".formatted(escaped(changes.since())));
-        line("");
+        paragraph("### Since suite %s".formatted(escaped(changes.since())));
         changes.appeared().forEach(title -> line("- **new**: %s".formatted(escaped(title))));
         changes.disappeared().forEach(title -> line("- not seen: %s".formatted(escaped(title))));
         line("");
@@ -73,36 +68,24 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
 
     private void failures() {
         summary.failures().forEach((title, combinations) -> {
-            line("### %s%s"
+            paragraph("### %s%s"
                     .formatted(escaped(title), summary.changes().appeared().contains(title) ? " (new)" : ""));
-            line("");
             for (CombinationSummary combination : combinations) {
-                line("- %s: %s".formatted(escaped(combination.text()), combination.share(failure(title, combination))));
+                line("- %s: %s".formatted(escaped(combination.text()), combination.share(combination.failure(title))));
             }
             line("");
-            example(failure(title, combinations.getFirst()));
+            example(combinations.getFirst().failure(title));
         });
     }
 
-    private static Failure failure(String title, CombinationSummary combination) {
-        return combination.failures().stream()
-                .filter(failure -> failure.title().equals(title))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private void example(Failure failure) {
-        line("Seed %s: %s".formatted(failure.seeds().getFirst(), escaped(failure.why())));
-        line("");
+        paragraph("Seed %s: %s".formatted(failure.seeds().getFirst(), escaped(failure.why())));
         if (!failure.explanation().isEmpty()) {
-            line(escaped(failure.explanation()));
-            line("");
+            paragraph(escaped(failure.explanation()));
         }
-        line("```console\n$ " + failure.command() + "\n```");
-        line("");
+        paragraph("```console\n$ " + failure.command() + "\n```");
         if (!failure.folder().isEmpty()) {
-            line("Its report is `%s/report.html`.".formatted(failure.folder()));
-            line("");
+            paragraph("Its report is `%s/report.html`.".formatted(failure.folder()));
         }
     }
 
@@ -126,10 +109,7 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
     }
 
     private void states() {
-        StateCounts.ofWords(summary.states()).lines().forEach(line -> {
-            line("");
-            line(escaped(line));
-        });
+        StateCounts.ofWords(summary.states()).lines().forEach(line -> line("\n" + escaped(line)));
     }
 
     private static String outcome(CombinationSummary combination) {
@@ -150,6 +130,10 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
 
     private static String escaped(String plain) {
         return SPECIAL.matcher(plain.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
+    }
+
+    private void paragraph(String line) {
+        line(line + "\n");
     }
 
     private void line(String line) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ordeal.harness.events.StateCounts;
 import io.ordeal.harness.runner.EndedRun;
 import io.ordeal.harness.runner.EndedRun.Outcome;
+import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.store.StoreException;
 import io.ordeal.harness.verdict.Stats;
 import java.io.Closeable;
@@ -145,14 +146,8 @@ record SuiteLog(Path file, SuitePlan plan, FileChannel channel, Content before) 
         run.recovery().ifPresent(time -> json.put("recoverySeconds", seconds(time)));
         json.put("seconds", seconds(run.took()));
         json.put("elapsedSeconds", seconds(elapsed));
-        run.folder()
-                .ifPresent(folder ->
-                        json.put("folder", portable(file.resolveSibling("").relativize(folder))));
+        run.folder().ifPresent(folder -> json.put("folder", RunFolder.relative(file.resolveSibling(""), folder)));
         return json.toString();
-    }
-
-    private static String portable(Path relative) {
-        return relative.toString().replace('\\', '/');
     }
 
     private static EndedRun run(Path file, JsonNode json) {

@@ -5,11 +5,11 @@ import io.ordeal.harness.plan.TestCommandLine;
 import io.ordeal.harness.runner.EndedRun;
 import io.ordeal.harness.runner.EndedRun.Outcome;
 import io.ordeal.harness.runner.SeriesResults;
+import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.suite.SuiteSummary.Changes;
 import io.ordeal.harness.suite.SuiteSummary.CombinationSummary;
 import io.ordeal.harness.suite.SuiteSummary.Ending;
 import io.ordeal.harness.suite.SuiteSummary.Failure;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,12 +162,8 @@ final class SuiteResults {
                 same.stream()
                         .flatMap(run -> run.folder().stream())
                         .findFirst()
-                        .map(this::relative)
+                        .map(run -> RunFolder.relative(folder.path(), run))
                         .orElse(""));
-    }
-
-    private String relative(Path run) {
-        return folder.path().relativize(run).toString().replace('\\', '/');
     }
 
     private static double seconds(Duration duration) {

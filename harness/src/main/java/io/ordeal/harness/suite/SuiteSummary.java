@@ -110,6 +110,14 @@ public record SuiteSummary(
             return new Combination(workload, system, faults).text();
         }
 
+        /** Returns its failure of this title, which it must have. */
+        public Failure failure(String title) {
+            return failures.stream()
+                    .filter(each -> each.title().equals(title))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
         /** Returns how many runs have a failure, and which: {@code 3 of 400 runs, seeds 7, 9, 12}. */
         public String share(Failure failure) {
             return String.format(
