@@ -3,6 +3,7 @@ package io.ordeal.lab.bugs;
 import io.ordeal.server.keys.EventHistory;
 import io.ordeal.server.keys.KeySpace;
 import io.ordeal.server.node.StateMachine;
+import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 import net.bytebuddy.asm.Advice;
@@ -10,21 +11,7 @@ import net.bytebuddy.asm.Advice;
 /** The keys of each server before its last entry was applied, and their events. */
 public record EarlierState(KeySpace keys, EventHistory history) {
 
-    private static final Map<StateMachine, EarlierState> ALL = new WeakHashMap<>();
-
-    /** Remembers the present state of a server. */
-    public static void remember(StateMachine machine) {
-        synchronized (ALL) {
-            ALL.put(machine, of(machine));
-        }
-    }
-
-    /** Returns what was remembered last. */
-    public static EarlierState before(StateMachine machine) {
-        synchronized (ALL) {
-            return ALL.getOrDefault(machine, of(machine));
-        }
-    }
+    public static final Map<StateMachine, EarlierState> ALL = Collections.synchronizedMap(new WeakHashMap<>());
 
     public static EarlierState of(StateMachine machine) {
         return new EarlierState(machine.keys(), machine.history());
@@ -33,7 +20,7 @@ public record EarlierState(KeySpace keys, EventHistory history) {
     static final class Remembered {
         @Advice.OnMethodEnter
         static void enter(@Advice.This StateMachine machine) {
-            EarlierState.remember(machine);
+            ALL.put(machine, of(machine));
         }
     }
 
@@ -46,7 +33,7 @@ public record EarlierState(KeySpace keys, EventHistory history) {
                 @Advice.FieldValue(value = "keys", readOnly = false) KeySpace keys,
                 @Advice.FieldValue(value = "history", readOnly = false) EventHistory history) {
             EarlierState now = EarlierState.of(machine);
-            EarlierState before = EarlierState.before(machine);
+            EarlierState before = ALL.getOrDefault(machine, now);
             keys = before.keys();
             history = before.history();
             return now;

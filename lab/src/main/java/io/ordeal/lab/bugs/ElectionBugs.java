@@ -107,15 +107,7 @@ final class ElectionBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.This RaftState before, @Advice.Return(readOnly = false) RaftState after) {
             if (after.role() instanceof Role.Follower && !(before.role() instanceof Role.Follower)) {
-                after = new RaftState(
-                        after.settings(),
-                        new HardState(after.term(), Optional.empty()),
-                        after.log(),
-                        after.snapshots(),
-                        after.configurations(),
-                        after.durableIndex(),
-                        after.commitIndex(),
-                        after.role());
+                after = WrongStates.with(after, new HardState(after.term(), Optional.empty()));
             }
         }
     }

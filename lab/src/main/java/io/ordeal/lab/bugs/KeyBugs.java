@@ -3,10 +3,14 @@ package io.ordeal.lab.bugs;
 import static io.ordeal.lab.bugs.SeededBug.change;
 
 import io.ordeal.server.keys.Applied;
+import io.ordeal.server.keys.Child;
 import io.ordeal.server.keys.Command;
+import io.ordeal.server.keys.Command.Extent;
 import io.ordeal.server.keys.Condition;
+import io.ordeal.server.keys.File;
 import io.ordeal.server.keys.Key;
 import io.ordeal.server.keys.KeyError;
+import io.ordeal.server.keys.KeyEvent;
 import io.ordeal.server.keys.KeySpace;
 import io.ordeal.server.keys.Text;
 import java.util.List;
@@ -75,7 +79,10 @@ final class KeyBugs {
     static final class NamesByCount {
         @Advice.OnMethodEnter
         static void enter(@Advice.This KeySpace keys, @Advice.Argument(value = 0, readOnly = false) Command command) {
-            command = WrongCommands.namedByCount(command, keys);
+            if (command instanceof Command.CreateInOrder create) {
+                command = WrongCommands.named(
+                        create, WrongCommands.children(keys, create.key()).size() + 1);
+            }
         }
     }
 
@@ -94,7 +101,18 @@ final class KeyBugs {
                 @Advice.This KeySpace keys,
                 @Advice.Argument(0) Command command,
                 @Advice.Return(readOnly = false) Applied applied) {
-            applied = WrongCommands.withoutLastKey(command, keys, applied);
+            if (command instanceof Command.Delete delete
+                    && delete.extent() == Extent.SUBTREE
+                    && applied.result() instanceof KeyEvent) {
+                List<Child> children = WrongCommands.children(keys, delete.key());
+                if (!children.isEmpty() && children.getLast().node() instanceof File file) {
+                    Key last = delete.key().child(children.getLast().name());
+                    KeySpace left = applied.next()
+                            .apply(new Command.Set(last, Optional.of(file.value()), file.expires()))
+                            .next();
+                    applied = new Applied(left, applied.result(), applied.changes());
+                }
+            }
         }
     }
 }

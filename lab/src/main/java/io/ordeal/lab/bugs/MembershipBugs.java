@@ -177,19 +177,8 @@ final class MembershipBugs {
                 @Advice.Argument(3) Snapshot snapshot,
                 @Advice.Argument(4) Configuration configuration,
                 @Advice.Return(readOnly = false) Step step) {
-            RaftState state = step.state();
-            step = new Step(
-                    new RaftState(
-                            state.settings(),
-                            state.hardState(),
-                            state.log(),
-                            state.snapshots(),
-                            new ConfigurationHistory(List.of(
-                                    new ConfigurationHistory.LoggedConfiguration(snapshot.index(), configuration))),
-                            state.durableIndex(),
-                            state.commitIndex(),
-                            state.role()),
-                    step.effects());
+            var first = new ConfigurationHistory.LoggedConfiguration(snapshot.index(), configuration);
+            step = new Step(WrongStates.with(step.state(), new ConfigurationHistory(List.of(first))), step.effects());
         }
     }
 

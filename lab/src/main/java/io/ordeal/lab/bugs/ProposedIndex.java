@@ -9,6 +9,7 @@ import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.RequestId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,14 +19,13 @@ import net.bytebuddy.asm.Advice;
 /** Remembers at which index of the log each leader has put the writes of its own clients. */
 public final class ProposedIndex {
 
-    private static final Map<Object, TreeMap<Long, RequestId>> BY_SERVER = new WeakHashMap<>();
+    private static final Map<Object, TreeMap<Long, RequestId>> BY_SERVER =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private ProposedIndex() {}
 
     private static Map<Long, RequestId> of(Object requests) {
-        synchronized (BY_SERVER) {
-            return BY_SERVER.computeIfAbsent(requests, _ -> new TreeMap<>());
-        }
+        return BY_SERVER.computeIfAbsent(requests, _ -> new TreeMap<>());
     }
 
     /** Notes the proposals of a step that has just been made. */

@@ -8,10 +8,13 @@ import io.ordeal.server.api.EtcdV2;
 import io.ordeal.server.api.Intent;
 import io.ordeal.server.api.Response;
 import io.ordeal.server.api.ResponseContext;
+import io.ordeal.server.format.FormatException;
+import io.ordeal.server.keys.CommandCodec;
 import io.ordeal.server.keys.KeySpace;
 import io.ordeal.server.node.StateMachine;
 import io.ordeal.server.ports.Clock;
 import io.ordeal.server.raft.Effect;
+import io.ordeal.server.raft.Entry;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.PendingReads.ConfirmationRound;
@@ -183,7 +186,7 @@ final class ReadBugs {
         }
     }
 
-    static final class FromWholeLog {
+    public static final class FromWholeLog {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.FieldValue("api") EtcdV2 api,
@@ -193,7 +196,7 @@ final class ReadBugs {
                 @Advice.Argument(0) Intent.Read read,
                 @Advice.Return(readOnly = false) Response response) {
             if (raft.get().isLeader()) {
-                KeySpace keys = UnreplicatedKeys.of(machine, raft.get());
+                KeySpace keys = unreplicated(machine, raft.get());
                 response = api.response(
                         keys.read(read.query()),
                         new ResponseContext(
@@ -202,6 +205,24 @@ final class ReadBugs {
                                 raft.get().term(),
                                 clock.wallMillis()));
             }
+        }
+
+        /** Returns what the keys of a leader would be if all of its log were committed. */
+        public static KeySpace unreplicated(StateMachine machine, RaftState raft) {
+            KeySpace keys = machine.keys();
+            for (Entry entry : raft.log()
+                    .after(Math.max(machine.applied(), raft.log().base().index()))) {
+                if (entry.proposal().isPresent()) {
+                    try {
+                        keys = keys.apply(CommandCodec.decode(
+                                        entry.proposal().get().command()))
+                                .next();
+                    } catch (FormatException e) {
+                        // It changes no keys.
+                    }
+                }
+            }
+            return keys;
         }
     }
 }

@@ -5,20 +5,28 @@ import static io.ordeal.lab.bugs.SeededBug.change;
 import io.ordeal.lab.bugs.MethodAdvice.Skipped;
 import io.ordeal.server.api.EtcdV2;
 import io.ordeal.server.api.Intent;
+import io.ordeal.server.format.FormatException;
+import io.ordeal.server.keys.Action;
 import io.ordeal.server.keys.Applied;
+import io.ordeal.server.keys.Change;
 import io.ordeal.server.keys.Command;
+import io.ordeal.server.keys.CommandCodec;
 import io.ordeal.server.keys.Directory;
 import io.ordeal.server.keys.ErrorCode;
 import io.ordeal.server.keys.EventHistory;
+import io.ordeal.server.keys.File;
 import io.ordeal.server.keys.Found;
 import io.ordeal.server.keys.Key;
 import io.ordeal.server.keys.KeyError;
 import io.ordeal.server.keys.KeyEvent;
 import io.ordeal.server.keys.KeySpace;
+import io.ordeal.server.keys.NodeView;
 import io.ordeal.server.keys.Query;
 import io.ordeal.server.keys.WatchScope;
 import io.ordeal.server.raft.Entry;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import net.bytebuddy.asm.Advice;
 
 /** Bugs of keys and watches, from reports of other projects. */
@@ -70,17 +78,33 @@ final class ReportedKeyBugs {
 
     private ReportedKeyBugs() {}
 
-    static final class HistoryNoted {
+    /** Notes the latest events of the server whose code runs in this thread. */
+    public static final class HistoryNoted {
+        public static final ThreadLocal<EventHistory> HISTORY = ThreadLocal.withInitial(EventHistory::empty);
+
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("history") EventHistory history) {
-            ExpiredKeys.enter(history);
+            HISTORY.set(history);
+        }
+
+        /** Returns whether the latest event of the key is that it has expired. */
+        public static boolean hasExpired(Key key) {
+            EventHistory history = HISTORY.get();
+            var scope = new WatchScope(key, false);
+            Optional<KeyEvent> latest = Optional.empty();
+            Optional<KeyEvent> next = history.next(scope, history.oldest());
+            while (next.isPresent()) {
+                latest = next;
+                next = history.next(scope, next.get().index() + 1);
+            }
+            return latest.filter(event -> event.action() == Action.EXPIRE).isPresent();
         }
     }
 
     static final class RefusesExpired {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(@Advice.Argument(0) Command command) {
-            return command instanceof Command.Create && ExpiredKeys.contains(command.key());
+            return command instanceof Command.Create && HistoryNoted.hasExpired(command.key());
         }
 
         @Advice.OnMethodExit
@@ -110,13 +134,43 @@ final class ReportedKeyBugs {
         }
     }
 
-    static final class RefusedSwapSent {
+    public static final class RefusedSwapSent {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.FieldValue("watchers") Object watchers,
                 @Advice.Argument(0) Entry entry,
                 @Advice.Argument(1) Object outcome) {
-            WrongEvents.sendIfRefused(watchers, entry, outcome);
+            sendIfRefused(watchers, entry, outcome);
+        }
+
+        /** Sends an event to watches if the outcome of an entry is that the condition of a compare-and-swap did not hold. */
+        public static void sendIfRefused(Object watchers, Entry entry, Object outcome) {
+            if (outcome.getClass().getSimpleName().equals("KeyOutcome")
+                    && ServerInternals.field(outcome, "applied") instanceof Applied applied
+                    && applied.result() instanceof KeyError error
+                    && error.code() == ErrorCode.COMPARE_FAILED
+                    && command(entry) instanceof Command.CompareAndSwap swap) {
+                send(watchers, swap, applied.next());
+            }
+        }
+
+        private static Command command(Entry entry) {
+            try {
+                return CommandCodec.decode(entry.proposal().orElseThrow().command());
+            } catch (FormatException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        private static void send(Object watchers, Command.CompareAndSwap swap, KeySpace keys) {
+            if (keys.read(new Query(swap.key(), false)) instanceof Found found && found.node() instanceof File file) {
+                var before =
+                        new NodeView(Optional.of(file.value()), false, file.modified(), file.created(), file.expires());
+                var after = new NodeView(
+                        Optional.of(swap.value()), false, keys.index() + 1, file.created(), swap.expires());
+                var event = new KeyEvent(Action.COMPARE_AND_SWAP, swap.key(), after, Optional.of(before));
+                ServerInternals.call(watchers, "changed", new Change(event, keys));
+            }
         }
     }
 
@@ -127,7 +181,7 @@ final class ReportedKeyBugs {
                 @Advice.FieldValue("api") EtcdV2 api,
                 @Advice.FieldValue("clock") Object clock,
                 @Advice.Argument(0) KeyEvent event) {
-            return WrongEvents.encode(api, clock, event);
+            return api.eventBody(event, (long) Objects.requireNonNull(ServerInternals.call(clock, "millis")));
         }
 
         @Advice.OnMethodExit

@@ -10,8 +10,11 @@ import io.ordeal.server.raft.Progress;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import net.bytebuddy.asm.Advice;
 
@@ -59,13 +62,43 @@ final class ReportedMembershipBugs {
 
     private ReportedMembershipBugs() {}
 
-    static final class TransferKept {
+    /** Remembers the servers that were deposed while they waited for the target of a leadership transfer to catch up. */
+    public static final class TransferKept {
+        private static final Set<Object> SERVERS =
+                Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
         @Advice.OnMethodEnter
         static void enter(
                 @Advice.This Object runtime,
                 @Advice.Argument(0) RaftState before,
                 @Advice.FieldValue(value = "raft", readOnly = false) RaftState raft) {
-            raft = InterruptedTransfers.after(runtime, before, raft);
+            raft = after(runtime, before, raft);
+        }
+
+        /**
+         * Returns the state after a step. If such a server leads again, a transfer is in progress that nothing can end.
+         *
+         * @param runtime a server from its start to its end
+         */
+        public static RaftState after(Object runtime, RaftState before, RaftState now) {
+            if (before.role() instanceof Role.Leader leader && !now.isLeader() && awaitsTarget(before, leader)) {
+                SERVERS.add(runtime);
+            }
+            if (before.isLeader() || !(now.role() instanceof Role.Leader leader) || !SERVERS.contains(runtime)) {
+                return now;
+            }
+            Optional<NodeId> itself = Optional.of(now.self());
+            return WrongStates.with(
+                    now,
+                    new Role.Leader(leader.followers(), leader.round(), leader.reads(), itself, leader.deferring()));
+        }
+
+        private static boolean awaitsTarget(RaftState state, Role.Leader leader) {
+            if (leader.transferTarget().isEmpty()) {
+                return false;
+            }
+            Progress target = leader.followers().find(leader.transferTarget().get());
+            return target == null || target.matchIndex() < state.log().lastIndex();
         }
     }
 

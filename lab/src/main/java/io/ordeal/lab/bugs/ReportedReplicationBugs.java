@@ -85,15 +85,8 @@ final class ReportedReplicationBugs {
         static void exit(@Advice.Argument(0) RaftState before, @Advice.Return(readOnly = false) RaftState after) {
             long kept = before.log().commonPrefix(after.log());
             if (kept < before.log().lastIndex()) {
-                after = new RaftState(
-                        after.settings(),
-                        new HardState(after.log().id(kept).term(), Optional.empty()),
-                        after.log(),
-                        after.snapshots(),
-                        after.configurations(),
-                        after.durableIndex(),
-                        after.commitIndex(),
-                        after.role());
+                after = WrongStates.with(
+                        after, new HardState(after.log().id(kept).term(), Optional.empty()));
             }
         }
     }
@@ -175,15 +168,7 @@ final class ReportedReplicationBugs {
         static void exit(@Advice.Argument(2) Message message, @Advice.Return(readOnly = false) RaftState after) {
             if (message instanceof Message.ReadIndexReply reply && reply.index().isPresent() && !after.isLeader()) {
                 long read = Math.min(reply.index().get(), after.log().lastIndex());
-                after = new RaftState(
-                        after.settings(),
-                        after.hardState(),
-                        after.log(),
-                        after.snapshots(),
-                        after.configurations(),
-                        after.durableIndex(),
-                        Math.max(after.commitIndex(), read),
-                        after.role());
+                after = WrongStates.with(after, Math.max(after.commitIndex(), read));
             }
         }
     }

@@ -14,8 +14,11 @@ import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Snapshots;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.bytebuddy.asm.Advice;
@@ -77,15 +80,7 @@ final class ReportedStorageBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) RaftState after) {
             if (after.snapshots().incoming().isPresent()) {
-                after = new RaftState(
-                        after.settings(),
-                        after.hardState(),
-                        after.log(),
-                        new Snapshots(after.snapshot(), Optional.empty()),
-                        after.configurations(),
-                        after.durableIndex(),
-                        after.commitIndex(),
-                        after.role());
+                after = WrongStates.with(after, new Snapshots(after.snapshot(), Optional.empty()));
             }
         }
     }
@@ -111,10 +106,13 @@ final class ReportedStorageBugs {
         }
     }
 
-    static final class EndOfLogNoted {
+    public static final class EndOfLogNoted {
+        /** Where the log of each server ended when it started. */
+        public static final Map<StateMachine, Long> ENDS = Collections.synchronizedMap(new WeakHashMap<>());
+
         @Advice.OnMethodExit
         static void exit(@Advice.This Node node, @Advice.Return RecoveredLog recovered) {
-            FirstEntries.started(node.state(), recovered.log().lastIndex());
+            ENDS.put(node.state(), recovered.log().lastIndex());
         }
     }
 
@@ -123,7 +121,8 @@ final class ReportedStorageBugs {
         static boolean enter(
                 @Advice.FieldValue("settings") NodeSettings settings,
                 @Advice.FieldValue("machine") StateMachine machine) {
-            return FirstEntries.since(machine) < settings.snapshots().everyEntries();
+            long sinceStart = machine.applied() - EndOfLogNoted.ENDS.getOrDefault(machine, 0L);
+            return sinceStart < settings.snapshots().everyEntries();
         }
     }
 

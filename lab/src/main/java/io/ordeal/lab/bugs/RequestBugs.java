@@ -5,8 +5,17 @@ import static io.ordeal.lab.bugs.SeededBug.change;
 import io.ordeal.lab.bugs.MethodAdvice.AlwaysTrue;
 import io.ordeal.server.api.Intent;
 import io.ordeal.server.api.Response;
+import io.ordeal.server.keys.Command;
+import io.ordeal.server.keys.Command.Extent;
+import io.ordeal.server.keys.Directory;
+import io.ordeal.server.keys.Found;
+import io.ordeal.server.keys.Key;
+import io.ordeal.server.keys.KeyEvent;
+import io.ordeal.server.keys.Query;
 import io.ordeal.server.node.StateMachine;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import net.bytebuddy.asm.Advice;
@@ -81,7 +90,10 @@ final class RequestBugs {
         static void enter(
                 @Advice.FieldValue("machine") StateMachine machine,
                 @Advice.Argument(value = 0, readOnly = false) Intent.Write write) {
-            write = WrongCommands.comparedEarly(write, machine.keys());
+            if (write.command() instanceof Command.CompareAndSwap swap
+                    && machine.keys().apply(swap).result() instanceof KeyEvent) {
+                write = new Intent.Write(new Command.Update(swap.key(), swap.value(), swap.expires()), write.terse());
+            }
         }
     }
 
@@ -90,11 +102,15 @@ final class RequestBugs {
         static void enter(
                 @Advice.FieldValue("machine") StateMachine machine,
                 @Advice.Argument(value = 0, readOnly = false) Intent.Write write) {
-            write = WrongCommands.namedEarly(write, machine.keys());
+            if (write.command() instanceof Command.CreateInOrder create) {
+                write = new Intent.Write(
+                        WrongCommands.named(create, machine.keys().index() + 1), write.terse());
+            }
         }
     }
 
-    static final class DeletesInSteps {
+    /** Deletes what a directory contains before the directory itself, each by a write of its own. */
+    public static final class DeletesInSteps {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean enter(
                 @Advice.This Object handler,
@@ -102,7 +118,40 @@ final class RequestBugs {
                 @Advice.Argument(0) Intent.Write write,
                 @Advice.Argument(1) long deadline,
                 @Advice.Argument(2) Consumer<Response> answer) {
-            return DeletionInSteps.begin(handler, machine, write, deadline, answer);
+            return begin(handler, machine, write, deadline, answer);
+        }
+
+        /** Returns whether it has begun to do so, and the request needs nothing else. */
+        public static boolean begin(
+                Object handler, StateMachine machine, Intent.Write write, long deadline, Consumer<Response> answer) {
+            if (!(write.command() instanceof Command.Delete(Key key, Extent extent))
+                    || extent != Extent.SUBTREE
+                    || !(machine.keys().read(new Query(key, true)) instanceof Found found)
+                    || !(found.node() instanceof Directory directory)
+                    || directory.isEmpty()) {
+                return false;
+            }
+            var children = new ArrayDeque<Key>();
+            directory.forEach(child -> children.add(key.child(child.name())));
+            next(handler, children, write, deadline, answer);
+            return true;
+        }
+
+        /** Deletes the next child, or the directory, which has become empty unless a client has written to it meanwhile. */
+        private static void next(
+                Object handler, Queue<Key> children, Intent.Write write, long deadline, Consumer<Response> answer) {
+            Key child = children.poll();
+            if (child == null) {
+                ServerInternals.call(handler, "write", write, deadline, answer);
+                return;
+            }
+            Consumer<Response> then = _ -> next(handler, children, write, deadline, answer);
+            ServerInternals.call(
+                    handler,
+                    "write",
+                    new Intent.Write(new Command.Delete(child, Extent.SUBTREE), true),
+                    deadline,
+                    then);
         }
     }
 }

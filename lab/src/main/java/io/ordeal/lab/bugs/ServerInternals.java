@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches what is private in the server, for advice that has to. */
-final class ServerInternals {
+public final class ServerInternals {
 
     private ServerInternals() {}
 
     /** Returns the value of a field. */
-    static Object field(Object owner, String name) {
+    public static Object field(Object owner, String name) {
         try {
             Field field = owner.getClass().getDeclaredField(name);
             field.setAccessible(true);
@@ -23,7 +23,7 @@ final class ServerInternals {
     }
 
     /** Calls the only method of this name, and returns its result. */
-    static @Nullable Object call(Object owner, String name, Object... arguments) {
+    public static @Nullable Object call(Object owner, String name, Object... arguments) {
         Method method = Stream.of(owner.getClass().getDeclaredMethods())
                 .filter(each -> each.getName().equals(name))
                 .findFirst()

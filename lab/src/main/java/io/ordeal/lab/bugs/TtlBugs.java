@@ -3,7 +3,9 @@ package io.ordeal.lab.bugs;
 import static io.ordeal.lab.bugs.SeededBug.change;
 
 import io.ordeal.server.keys.Command;
+import io.ordeal.server.keys.Found;
 import io.ordeal.server.keys.KeySpace;
+import io.ordeal.server.keys.Query;
 import io.ordeal.server.ports.Clock;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
@@ -91,7 +93,14 @@ final class TtlBugs {
     static final class RefreshIgnored {
         @Advice.OnMethodEnter
         static void enter(@Advice.This KeySpace keys, @Advice.Argument(value = 0, readOnly = false) Command command) {
-            command = WrongCommands.withoutRefresh(command, keys);
+            if (command instanceof Command.Refresh refresh
+                    && keys.read(new Query(refresh.key(), false)) instanceof Found found) {
+                command = new Command.Refresh(
+                        refresh.key(),
+                        refresh.action(),
+                        refresh.condition(),
+                        found.node().expires());
+            }
         }
     }
 }
