@@ -172,24 +172,11 @@ final class ScoreboardCommand extends Subcommand {
         RunSeries.require(plan(seed));
         var terminal = Terminal.standard(err());
         Path folder = store.isPresent() ? store.get() : Files.createTempDirectory("ordeal-scoreboard-");
-        var rows = new ArrayList<ScoreboardRow>();
+        Scoreboard.Listener progress = (server, runs) ->
+                terminal.progress(() -> String.format(Locale.ROOT, "%s   %,d of %,d runs", server, runs, seeds));
+        var board = new Scoreboard(this::plan, view(), limits(), folder, store.isPresent(), progress);
         try (var interrupt = Interrupt.watch(terminal)) {
-            measure(
-                    new Scoreboard(
-                            this::plan,
-                            view(),
-                            limits(),
-                            folder,
-                            store.isPresent(),
-                            (server, runs) -> terminal.progress(
-                                    () -> String.format(Locale.ROOT, "%s   %,d of %,d runs", server, runs, seeds))),
-                    bugs,
-                    rows,
-                    line -> {
-                        terminal.clear();
-                        out().println(line);
-                    },
-                    interrupt);
+            List<ScoreboardRow> rows = measure(board, bugs, terminal, interrupt);
             boolean falseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.sum(SeedSeries::invalid) > 0);
             return interrupt.exitCode(falseAlarm ? Verdict.INVALID.exitCode() : 0);
         }
@@ -242,13 +229,13 @@ final class ScoreboardCommand extends Subcommand {
                 .toList();
     }
 
-    private void measure(
-            Scoreboard board,
-            List<SeededBug> bugs,
-            List<ScoreboardRow> rows,
-            Consumer<String> out,
-            BooleanSupplier interrupt)
-            throws IOException {
+    private List<ScoreboardRow> measure(
+            Scoreboard board, List<SeededBug> bugs, Terminal terminal, BooleanSupplier interrupt) throws IOException {
+        Consumer<String> out = line -> {
+            terminal.clear();
+            out().println(line);
+        };
+        var rows = new ArrayList<ScoreboardRow>();
         out.accept(ScoreboardRow.head());
         for (SeededBug bug : bugs) {
             ScoreboardRow row = board.search(bug, interrupt);
@@ -267,6 +254,7 @@ final class ScoreboardCommand extends Subcommand {
             out.accept(row.control());
             write(rows);
         }
+        return rows;
     }
 
     private void write(List<ScoreboardRow> rows) throws IOException {

@@ -1,12 +1,8 @@
 package io.ordeal.lab.published;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.ordeal.lab.scoreboard.ScoreboardPage;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The published bugs that were found again, as a page of the manual, in Markdown. */
@@ -19,7 +15,7 @@ public final class FoundAgainPage {
         List<BugResult> sorted = results.stream()
                 .sorted(Comparator.comparing(result -> result.bug().name()))
                 .toList();
-        return head()
+        return ScoreboardPage.text(FoundAgainPage.class, "head.md")
                 + sorted.stream().map(FoundAgainPage::line).collect(Collectors.joining())
                 + sorted.stream().map(FoundAgainPage::section).collect(Collectors.joining());
     }
@@ -62,13 +58,5 @@ public final class FoundAgainPage {
                         file.substring(file.lastIndexOf('/') + 1),
                         file,
                         explanation);
-    }
-
-    private static String head() {
-        try (InputStream in = FoundAgainPage.class.getResourceAsStream("head.md")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -54,38 +54,36 @@ public record Scoreboard(
     /** Searches for a bug. While this runs, each simulated server in this process has it. */
     public ScoreboardRow search(SeededBug bug, BooleanSupplier interrupt) throws IOException {
         if (view == View.CONTAINERS) {
-            var options = new ClusterOptions(true, Optional.of(ServerWithBug.jar(store, bug)));
-            return measure(bug.name(), options, true, interrupt);
+            return measure(bug.name(), Optional.of(ServerWithBug.jar(store, bug)), interrupt);
         }
         try (var _ = bug.plant()) {
-            return measure(bug.name(), new ClusterOptions(view == View.SIMULATION, Optional.empty()), true, interrupt);
+            return measure(bug.name(), Optional.empty(), interrupt);
         }
     }
 
     /** Runs the correct server with the same seeds, all of them. Each violation is a false alarm. */
     public ScoreboardRow control(BooleanSupplier interrupt) throws IOException {
-        return measure(
-                ScoreboardRow.CONTROL, new ClusterOptions(view == View.SIMULATION, Optional.empty()), false, interrupt);
+        return measure(ScoreboardRow.CONTROL, Optional.empty(), interrupt);
     }
 
-    private ScoreboardRow measure(String name, ClusterOptions options, boolean untilInvalid, BooleanSupplier interrupt)
-            throws IOException {
+    private ScoreboardRow measure(String name, Optional<Path> jar, BooleanSupplier interrupt) throws IOException {
+        var options = new ClusterOptions(view != View.OUTSIDE, jar);
         var series = new ArrayList<SeedSeries>();
         for (long number = 0; number < limits.series() && !interrupt.getAsBoolean(); number++) {
             long first = limits.firstSeed() + number * limits.seeds();
-            series.add(series(name, first, options, untilInvalid, interrupt));
+            series.add(series(name, first, options, interrupt));
         }
         long runSeconds = plans.apply(limits.firstSeed()).timeLimit().toSeconds();
         return new ScoreboardRow(name, view, TestPlan.harness(), runSeconds, limits.seeds(), series, false);
     }
 
-    private SeedSeries series(
-            String name, long first, ClusterOptions options, boolean untilInvalid, BooleanSupplier interrupt)
+    private SeedSeries series(String name, long first, ClusterOptions options, BooleanSupplier interrupt)
             throws IOException {
+        boolean untilInvalid = !name.equals(ScoreboardRow.CONTROL);
         long began = System.nanoTime();
-        var found = new AtomicReference<Optional<EndedRun>>(Optional.empty());
+        var found = new AtomicBoolean();
         var seeds = LongStream.range(first, first + limits.seeds())
-                .takeWhile(_ -> !(untilInvalid && found.get().isPresent()))
+                .takeWhile(_ -> !(untilInvalid && found.get()))
                 .iterator();
         var runs = new RunSeries(
                 plans,
@@ -96,23 +94,19 @@ public record Scoreboard(
                 (results, run) -> {
                     listener.onRun(name, results.runs());
                     if (run.outcome() == Outcome.INVALID) {
-                        found.accumulateAndGet(Optional.of(run), Scoreboard::earlier);
+                        found.set(true);
                     }
                     return keepsFailures && run.outcome().compareTo(Outcome.BROKEN) >= 0 ? Kept.ALL : Kept.NOTHING;
                 });
         runs.perform(() -> interrupt.getAsBoolean() || limits.isOver(System.nanoTime() - began));
-        return summary(first, runs.results(), found.get(), (System.nanoTime() - began) / 1e9);
+        return summary(first, runs.results(), (System.nanoTime() - began) / 1e9);
     }
 
-    /** Returns the run with the lower seed: runs go in parallel, and end in any order. */
-    private static Optional<EndedRun> earlier(Optional<EndedRun> one, Optional<EndedRun> other) {
-        return one.isEmpty()
-                        || (other.isPresent() && other.get().seed() < one.get().seed())
-                ? other
-                : one;
-    }
-
-    private static SeedSeries summary(long first, SeriesResults results, Optional<EndedRun> found, double seconds) {
+    private static SeedSeries summary(long first, SeriesResults results, double seconds) {
+        // That of the lowest seed, in whatever order the runs have ended.
+        Optional<EndedRun> found = results.problems().stream()
+                .filter(run -> run.outcome() == Outcome.INVALID)
+                .findFirst();
         var counts = results.counts();
         return new SeedSeries(
                 first,

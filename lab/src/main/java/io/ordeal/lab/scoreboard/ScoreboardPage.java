@@ -28,7 +28,7 @@ public final class ScoreboardPage {
                 .filter(row -> !row.firstTry() && !row.isReported())
                 .forEach(row -> latest.computeIfAbsent(row.view(), _ -> new ArrayList<>())
                         .add(row));
-        var page = new StringBuilder(text("head.md")).append("\n## Results\n\n");
+        var page = new StringBuilder(text(ScoreboardPage.class, "head.md")).append("\n## Results\n\n");
         latest.forEach((view, own) -> page.append(summary(view, own)));
         var columns = new LinkedHashMap<String, List<ScoreboardRow>>();
         latest.forEach((view, own) -> columns.put(view.title(), own));
@@ -37,7 +37,7 @@ public final class ScoreboardPage {
                 rows.stream().filter(ScoreboardRow::firstTry).toList();
         return firstTries.isEmpty()
                 ? page.toString()
-                : page.append(text("reported.md"))
+                : page.append(text(ScoreboardPage.class, "reported.md"))
                         .append(reported(rows, firstTries))
                         .toString();
     }
@@ -120,8 +120,9 @@ public final class ScoreboardPage {
         return median.equals(worst) ? median : median + " (worst " + worst + ")";
     }
 
-    private static String text(String file) {
-        try (InputStream in = ScoreboardPage.class.getResourceAsStream(file)) {
+    /** Returns a part of a page that lies beside a class. */
+    public static String text(Class<?> page, String file) {
+        try (InputStream in = page.getResourceAsStream(file)) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
