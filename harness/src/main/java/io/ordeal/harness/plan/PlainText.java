@@ -3,11 +3,14 @@ package io.ordeal.harness.plan;
 import io.ordeal.histories.format.Utf8Stream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
-/** Decodes plans and schedules as editors save them: UTF-8 or UTF-16. */
+/** Reads texts: plans and schedules as editors save them, in UTF-8 or UTF-16, and those that come with Ordeal. */
 public final class PlainText {
 
     /** Text that is copied from a web page has these. */
@@ -38,5 +41,14 @@ public final class PlainText {
                     "line " + (decoded + "?").lines().count() + " is not UTF-8; save the file as UTF-8");
         }
         return decoded.replace(NO_BREAK_SPACE, ' ');
+    }
+
+    /** Returns the text of a file that lies beside a class. */
+    public static String resource(Class<?> beside, String name) {
+        try (InputStream in = Objects.requireNonNull(beside.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

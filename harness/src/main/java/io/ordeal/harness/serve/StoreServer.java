@@ -2,17 +2,15 @@ package io.ordeal.harness.serve;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.ordeal.harness.plan.PlainText;
 import io.ordeal.harness.report.Markup;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -98,7 +96,9 @@ public final class StoreServer implements AutoCloseable {
         String rest = parts.length == 1 ? "" : parts[1];
         return switch (parts[0]) {
             case "" -> Optional.of(StoreResponse.page(200, runs.list(query)));
-            case "store.css" -> Optional.of(StoreResponse.text(200, "text/css; charset=utf-8", style()));
+            case "store.css" ->
+                Optional.of(StoreResponse.text(
+                        200, "text/css; charset=utf-8", PlainText.resource(StoreServer.class, "store.css")));
             case "compare" -> Optional.of(StoreResponse.page(200, runs.comparison(query.all("run"))));
             case "run" -> runs.run(rest).map(page -> StoreResponse.page(200, page));
             case "suites" -> Optional.of(StoreResponse.page(200, suites.trends()));
@@ -116,12 +116,6 @@ public final class StoreServer implements AutoCloseable {
 
     private static StoreResponse problem(int status, String text) {
         return StoreResponse.page(status, Layout.page("Problem", Markup.of("p", text)));
-    }
-
-    private static String style() throws IOException {
-        try (InputStream in = Objects.requireNonNull(StoreServer.class.getResourceAsStream("store.css"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     /** Ends all connections. */

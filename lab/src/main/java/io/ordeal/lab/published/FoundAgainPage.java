@@ -1,6 +1,6 @@
 package io.ordeal.lab.published;
 
-import io.ordeal.lab.scoreboard.ScoreboardPage;
+import io.ordeal.harness.plan.PlainText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,7 +15,7 @@ public final class FoundAgainPage {
         List<BugResult> sorted = results.stream()
                 .sorted(Comparator.comparing(result -> result.bug().name()))
                 .toList();
-        return ScoreboardPage.text(FoundAgainPage.class, "head.md")
+        return PlainText.resource(FoundAgainPage.class, "head.md")
                 + sorted.stream().map(FoundAgainPage::line).collect(Collectors.joining())
                 + sorted.stream().map(FoundAgainPage::section).collect(Collectors.joining());
     }

@@ -2,16 +2,12 @@ package io.ordeal.lab.scoreboard;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.harness.plan.PlainText;
 import io.ordeal.lab.bugs.SeededBug;
 import io.ordeal.lab.bugs.SeededBugs;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -28,7 +24,7 @@ public final class ScoreboardPage {
                 .filter(row -> !row.firstTry() && !row.isReported())
                 .forEach(row -> latest.computeIfAbsent(row.view(), _ -> new ArrayList<>())
                         .add(row));
-        var page = new StringBuilder(text(ScoreboardPage.class, "head.md")).append("\n## Results\n\n");
+        var page = new StringBuilder(PlainText.resource(ScoreboardPage.class, "head.md")).append("\n## Results\n\n");
         latest.forEach((view, own) -> page.append(summary(view, own)));
         var columns = new LinkedHashMap<String, List<ScoreboardRow>>();
         latest.forEach((view, own) -> columns.put(view.title(), own));
@@ -37,7 +33,7 @@ public final class ScoreboardPage {
                 rows.stream().filter(ScoreboardRow::firstTry).toList();
         return firstTries.isEmpty()
                 ? page.toString()
-                : page.append(text(ScoreboardPage.class, "reported.md"))
+                : page.append(PlainText.resource(ScoreboardPage.class, "reported.md"))
                         .append(reported(rows, firstTries))
                         .toString();
     }
@@ -118,14 +114,5 @@ public final class ScoreboardPage {
         String median = row.seeds(row.medianSeeds());
         String worst = row.seeds(row.worstSeeds());
         return median.equals(worst) ? median : median + " (worst " + worst + ")";
-    }
-
-    /** Returns a part of a page that lies beside a class. */
-    public static String text(Class<?> page, String file) {
-        try (InputStream in = page.getResourceAsStream(file)) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
