@@ -9,13 +9,8 @@ import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -25,15 +20,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A JVM that performs a test method in simulations. */
 final class SimulationProcess {
@@ -59,9 +47,10 @@ final class SimulationProcess {
     /** How a test has failed, with the place in its own code. */
     static final class Failure extends AssertionError {
 
-        Failure(String message, StackTraceElement[] trace) {
+        Failure(String message, Throwable thrown) {
             super(message);
-            setStackTrace(trace);
+            setStackTrace(thrown.getStackTrace());
+            Stream.of(thrown.getSuppressed()).forEach(later -> addSuppressed(new Failure(message(later), later)));
         }
     }
 
@@ -75,7 +64,7 @@ final class SimulationProcess {
         try {
             process.trySeeds(Long.parseLong(arguments[3]), Long.parseLong(arguments[4]));
         } catch (IOException e) {
-            process.write(new Failure("The test cannot be simulated: " + e, e.getStackTrace()));
+            process.write(new Failure("The test cannot be simulated: " + e, e));
         }
         System.exit(0); // Threads of the simulations are left.
     }
@@ -134,12 +123,9 @@ final class SimulationProcess {
     }
 
     private static Optional<Artifacts.Missing> missing(@Nullable Throwable thrown) {
-        for (Throwable each = thrown; each != null; each = each.getCause()) {
-            if (each instanceof Artifacts.Missing missing) {
-                return Optional.of(missing);
-            }
-        }
-        return Optional.empty();
+        return thrown == null
+                ? Optional.empty()
+                : thrown instanceof Artifacts.Missing missing ? Optional.of(missing) : missing(thrown.getCause());
     }
 
     private Outcome attempt(long seed, @Nullable Decisions earlier) throws IOException, InterruptedException {
@@ -153,7 +139,7 @@ final class SimulationProcess {
             try {
                 var loader = new ProgramLoader(classPath);
                 Thread.currentThread().setContextClassLoader(loader);
-                Method perform = loader.loadClass(SimulationProcess.class.getName())
+                Method perform = loader.loadClass(TestLifecycle.class.getName())
                         .getDeclaredMethod("perform", String.class, String.class, byte[].class);
                 perform.setAccessible(true);
                 perform.invoke(null, test.type(), test.method(), arguments);
@@ -166,60 +152,10 @@ final class SimulationProcess {
         return new Outcome(thrown.get(), simulation.decisions(), simulation.left());
     }
 
-    /** Performs a test method, and those around it, as a program of a simulation. */
-    static void perform(String type, String name, byte[] written) throws Throwable {
-        Ordeal.begin(new UserTest(type, name));
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        Class<?> test = Class.forName(type, true, loader);
-        Object[] arguments = read(written, loader);
-        Method method = ReflectionSupport.findMethods(
-                        test,
-                        each -> each.getName().equals(name) && each.getParameterCount() == arguments.length,
-                        HierarchyTraversalMode.BOTTOM_UP)
-                .getFirst();
-        AnnotationSupport.findAnnotatedFieldValues(test, RegisterExtension.class, Ordeal.class)
-                .forEach(Ordeal::start);
-        performAll(BeforeAll.class, test, null);
-        Constructor<?> constructor = test.getDeclaredConstructor();
-        constructor.setAccessible(true);
-        Object instance = constructor.newInstance();
-        performAll(BeforeEach.class, test, instance);
-        perform(method, instance, arguments);
-        performAll(AfterEach.class, test, instance);
-        performAll(AfterAll.class, test, null);
-    }
-
-    private static Object[] read(byte[] arguments, ClassLoader loader) throws IOException, ClassNotFoundException {
-        try (var in = new ObjectInputStream(new ByteArrayInputStream(arguments)) {
-            @Override
-            protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
-                return Class.forName(type.getName(), false, loader);
-            }
-        }) {
-            return (Object[]) in.readObject();
-        }
-    }
-
-    private static void performAll(Class<? extends Annotation> when, Class<?> test, @Nullable Object instance)
-            throws Throwable {
-        for (Method method : AnnotationSupport.findAnnotatedMethods(test, when, HierarchyTraversalMode.TOP_DOWN)) {
-            perform(method, instance);
-        }
-    }
-
-    private static void perform(Method method, @Nullable Object instance, Object... arguments) throws Throwable {
-        method.setAccessible(true);
-        try {
-            method.invoke(instance, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
-    }
-
     /** @param again what a second run with the same seed came to */
     private void write(Outcome failed, Outcome again) throws IOException {
         Throwable thrown = Objects.requireNonNull(failed.thrown);
-        String message = thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
+
         String repeats = again.decisions
                 .difference()
                 .map(difference ->
@@ -227,7 +163,11 @@ final class SimulationProcess {
                                         .formatted()
                                 + difference)
                 .orElse("");
-        write(new Failure(message + faults(failed.schedule) + repeats, thrown.getStackTrace()));
+        write(new Failure(message(thrown) + faults(failed.schedule) + repeats, thrown));
+    }
+
+    private static String message(Throwable thrown) {
+        return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
     }
 
     private void write(Failure failure) throws IOException {

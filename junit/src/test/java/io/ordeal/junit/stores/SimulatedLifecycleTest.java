@@ -1,0 +1,116 @@
+package io.ordeal.junit.stores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.ordeal.junit.Ordeal;
+import io.ordeal.jvm.Program;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** A simulation calls the methods around a test when JUnit would. */
+class SimulatedLifecycleTest {
+
+    private static Ordeal store() {
+        return Ordeal.processes(
+                1, (_, _) -> Program.ofTest().main(TextServer.class).port(TextServer.PORT));
+    }
+
+    private static TestExecutionSummary perform(Class<?> test) {
+        var listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(test))
+                                .build(),
+                        listener);
+        return listener.getSummary();
+    }
+
+    @Test
+    void methodsAroundAllTestsNeedNotBeStatic() {
+        TestExecutionSummary summary = perform(OneInstance.class);
+
+        assertThat(summary.getFailures())
+                .extracting(TestExecutionSummary.Failure::getException)
+                .isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(1);
+    }
+
+    @Test
+    void methodsAfterATestThatHasFailedAreCalled() {
+        assertThat(perform(Failing.class).getFailures()).singleElement().satisfies(failure -> {
+            assertThat(failure.getException()).hasMessage("of the test");
+            assertThat(failure.getException().getSuppressed())
+                    .extracting(Throwable::getMessage)
+                    .containsExactly("after each", "after each, inherited", "after all");
+        });
+    }
+
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class OneInstance {
+
+        @RegisterExtension
+        final Ordeal store = store();
+
+        private String found = "nothing";
+
+        @BeforeAll
+        void fill() throws IOException {
+            try (var client = new TextClient("n1", TextServer.PORT, TextClient.Flaw.NONE)) {
+                client.update("key", _ -> "filled");
+                found = client.update("key", present -> present);
+            }
+        }
+
+        @Test
+        void hasTheSameInstance() {
+            assertThat(found).isEqualTo("filled");
+            found = "tested";
+        }
+
+        @AfterAll
+        void check() {
+            assertThat(found).isEqualTo("tested");
+        }
+    }
+
+    abstract static class Cleaning {
+
+        @AfterEach
+        void cleanLast() {
+            fail("after each, inherited");
+        }
+    }
+
+    static class Failing extends Cleaning {
+
+        @RegisterExtension
+        static final Ordeal STORE = store();
+
+        @Test
+        void fails() {
+            fail("of the test");
+        }
+
+        @AfterEach
+        void clean() {
+            fail("after each");
+        }
+
+        @AfterAll
+        static void cleanAll() {
+            fail("after all");
+        }
+    }
+}
