@@ -31,6 +31,8 @@ public final class HttpClient implements Client {
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final int EXCERPT = 200;
 
+    private static final Pattern SERVER_ERROR = Pattern.compile("\\b(HTTP |Answered\\[status=)5\\d\\d\\b");
+
     private final NodeName node;
     private final Wire wire;
     private final HttpCalls calls;
@@ -53,6 +55,14 @@ public final class HttpClient implements Client {
         String line = SPACE.matcher(answer.body().strip()).replaceAll(" ");
         return ("HTTP " + answer.status() + " " + (line.length() > EXCERPT ? line.substring(0, EXCERPT) + "…" : line))
                 .strip();
+    }
+
+    /**
+     * Returns whether the error of an operation tells that a node has answered, but could not serve it. A history has the status of an answer nowhere else, so that errors
+     * have to quote it, as an {@link #excerpt} or as the whole reply.
+     */
+    public static boolean tellsOfServerError(String error) {
+        return SERVER_ERROR.matcher(error).find();
     }
 
     @Override

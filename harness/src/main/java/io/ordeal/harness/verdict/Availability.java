@@ -3,6 +3,7 @@ package io.ordeal.harness.verdict;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.events.MajoritySide;
 import io.ordeal.harness.events.SteadyMajority;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * Checks that a majority of nodes served its clients whenever it could: some election timeouts after it has come about, each of
@@ -54,9 +54,6 @@ final class Availability {
 
     /** The same for one node, where no other message can replace a lost one. */
     private static final int MIN_ATTEMPTS_AT_NODE = 6;
-
-    /** An error that says that the node could not serve the operation. */
-    private static final Pattern SERVER_ERROR = Pattern.compile("\\bHTTP 5\\d\\d\\b");
 
     /** The limit of recovery in simulation for which the limits there are made. */
     private static final Duration USUAL = Duration.ofSeconds(20);
@@ -439,7 +436,7 @@ final class Availability {
         boolean refused = operation
                 .completion()
                 .flatMap(Completion::error)
-                .filter(error -> SERVER_ERROR.matcher(error).find())
+                .filter(HttpClient::tellsOfServerError)
                 .isPresent();
         return operation.outcome() == Outcome.OK
                 || (history.responder(operation).isPresent() && !refused);

@@ -1,9 +1,15 @@
 package io.ordeal.harness.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.ordeal.harness.client.HttpCalls.Send;
+import io.ordeal.harness.client.HttpCalls.Step;
+import io.ordeal.harness.client.HttpClient;
+import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Limit;
+import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Simulated;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.AlteredCluster.Alteration;
@@ -11,6 +17,7 @@ import io.ordeal.harness.workload.StoreTrial.Defect;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.txn.ConsistencyModel;
+import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +108,21 @@ class WorkloadContractTest {
                 .hasSize(400)
                 .allSatisfy(value -> assertThat(owners(value)).containsExactly(name))
                 .allSatisfy(value -> assertThat(owners(List.of(key(value), ""))).containsExactly(name));
+    }
+
+    /** Otherwise a node that answers every request with an error would count as available. */
+    @ParameterizedTest
+    @MethodSource("names")
+    void errorsTellOfAServerThatCannotServe(String name) {
+        TestPlan plan = TestPlan.builder().build();
+        Workload workload = Workloads.named(name);
+        for (Event event : Simulated.failing(4, new Limit(200, workload.operations(plan)))) {
+            Step step = workload.calls(plan).begin(new Op(0, 0, event.f(), event.value()));
+            while (step instanceof Send send) {
+                step = send.next().apply(new Answered(503, Map.of(), "{}"));
+            }
+            assertThat(((Result) step).error()).as("%s", event).get(STRING).matches(HttpClient::tellsOfServerError);
+        }
     }
 
     @Test
