@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ordeal.harness.client.ListElements;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +94,31 @@ final class AnswerBody {
                     .toList());
         }
         return node.isMissingNode() ? Optional.empty() : Optional.of(node.isNull() ? List.of() : row(scalar(node)));
+    }
+
+    /**
+     * Returns the lists that the reads of a transaction have found; empty if one of them is missing.
+     *
+     * @param paths of an array with an entry for each step or for each read, or of each of these entries
+     * @param reads whether each step reads
+     */
+    static Optional<List<List<Object>>> lists(String body, List<AnswerPath> paths, List<Boolean> reads) {
+        AnswerPath path = paths.isEmpty() ? new AnswerPath("") : paths.getFirst();
+        List<JsonNode> entries = (path.isOfEach() ? path : new AnswerPath(path + "/*"))
+                .in(json(body))
+                .toList();
+        List<JsonNode> lists = IntStream.range(0, entries.size())
+                .filter(i -> entries.size() != reads.size() || reads.get(i))
+                .mapToObj(entries::get)
+                .toList();
+        if (lists.size() != Collections.frequency(reads, true)
+                || !lists.stream().allMatch(list -> list.isArray() || list.isValueNode())) {
+            return Optional.empty();
+        }
+        return Optional.of(lists.stream()
+                .map(list -> ListElements.of(
+                        list.isArray() ? scalars(StreamSupport.stream(list.spliterator(), false)) : scalar(list)))
+                .toList());
     }
 
     private static List<@Nullable Object> scalars(Stream<JsonNode> nodes) {

@@ -133,6 +133,15 @@ public record OperationRequest(
         return operation.answer().isCollection() ? AnswerBody.rows(answer, value) : AnswerBody.value(answer, value);
     }
 
+    /**
+     * Returns the lists that the reads of a transaction have found; empty if the answer lacks one.
+     *
+     * @param reads whether each step reads
+     */
+    public Optional<List<List<Object>>> lists(List<Boolean> reads, String answer) {
+        return reads.contains(true) ? AnswerBody.lists(answer, value, reads) : Optional.of(List.of());
+    }
+
     /** Returns whether the body of an answer decides what it means. */
     public boolean readsBodies() {
         return Stream.concat(ok.stream(), refused.stream()).anyMatch(AnswerPattern::readsBody);

@@ -1,5 +1,6 @@
 package io.ordeal.harness.definition;
 
+import io.ordeal.harness.definition.YamlFields.YamlValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,16 +12,20 @@ import java.util.TreeMap;
  *
  * @param notLeader answers of a node that leaves requests to the leader, and has done nothing
  * @param operations by their fields, such as {@code read} and {@code queue.enqueue}
+ * @param steps of transactions, as they stand in the request that commits one, by their fields
  * @param acknowledge what a client does with an element that it has taken from a queue
  */
 public record Requests(
         List<AnswerPattern> notLeader,
         SortedMap<String, OperationRequest> operations,
+        SortedMap<String, Template> steps,
         Optional<OperationRequest> acknowledge)
         implements StoreAccess {
 
     private static final String QUEUE = "queue";
     private static final String ACKNOWLEDGE = "acknowledge";
+    private static final String TRANSACTION =
+            "a transaction is, for example, {read: get $key, append: push $key $value, commit: POST /txn $steps}";
 
     /** Without another kind of data, the store has keys. */
     static Requests parse(YamlFields fields) {
@@ -33,6 +38,20 @@ public record Requests(
                                 field -> operations.put(operation.field(), OperationRequest.parse(field, operation)));
             }
         }
+        var steps = new TreeMap<String, Template>();
+        StoreOperation.section(fields, StoreOperation.TRANSACTIONS, StoreOperation.COMMIT.name())
+                .ifPresent(section -> {
+                    for (StoreOperation step : StoreOperation.of(StoreOperation.TRANSACTIONS)) {
+                        YamlValue field = section.get(step.name(), "how a request says this step; " + TRANSACTION);
+                        Template text = Template.parse(field, step.arguments());
+                        text.requireAll(field, step.arguments());
+                        steps.put(step.field(), text);
+                    }
+                    YamlValue commit =
+                            section.get(StoreOperation.COMMIT.name(), "the request with all steps; " + TRANSACTION);
+                    operations.put(
+                            StoreOperation.COMMIT.field(), OperationRequest.parse(commit, StoreOperation.COMMIT));
+                });
         boolean hasOtherData = operations.keySet().stream().anyMatch(field -> field.contains("."));
         if (!hasOtherData || operations.containsKey("read") || operations.containsKey("write")) {
             fields.get("read", "the request that reads a key, such as read: GET /keys/$key");
@@ -41,6 +60,7 @@ public record Requests(
         return new Requests(
                 fields.find("not-leader").map(AnswerPattern::parse).orElse(List.of()),
                 operations,
+                steps,
                 fields.find(QUEUE)
                         .flatMap(queue -> queue.fields().find(ACKNOWLEDGE))
                         .map(OperationRequest::acknowledgement));
@@ -60,8 +80,9 @@ public record Requests(
     @Override
     public Optional<String> lack(StoreOperation operation) {
         String remedy = operation.data().equals(StoreOperation.TRANSACTIONS)
-                ? "a request cannot be a transaction, but a `client:` can"
+                ? "add it under `txn:`; " + TRANSACTION
                 : "add it%s, such as `%s`".formatted(operation.place(), operation.example());
-        return Optional.of(remedy).filter(_ -> !operations.containsKey(operation.field()));
+        return Optional.of(remedy)
+                .filter(_ -> !operations.containsKey(operation.field()) && !steps.containsKey(operation.field()));
     }
 }

@@ -37,6 +37,10 @@ public record StoreOperation(
     public static final StoreOperation CAS =
             changes(KEYS, "cas", KEY, "old", "value").refused("the key does not hold $old");
 
+    /** The request with all steps of a transaction. Databases need none. */
+    public static final StoreOperation COMMIT =
+            changes(TRANSACTIONS, "commit", "steps").finds(Answer.LISTS);
+
     /** To describe another one, add a line. */
     public static final List<StoreOperation> ALL = List.of(
             reads(KEYS, "read", Answer.VALUE, KEY),
@@ -79,11 +83,13 @@ public record StoreOperation(
         /** Pairs of an offset and an element. */
         ENTRIES,
         /** Pairs of an account and what is in it. */
-        BALANCES;
+        BALANCES,
+        /** What each read of a transaction has found. */
+        LISTS;
 
         /** Returns whether there may be nothing to be found. */
         public boolean mayBeAbsent() {
-            return this != NONE && this != NEW && this != TOKEN;
+            return this != NONE && this != NEW && this != TOKEN && this != LISTS;
         }
 
         /** Returns whether it has more than one value. */
@@ -210,7 +216,7 @@ public record StoreOperation(
         @Nullable
         Object first = rows.isEmpty() ? null : StoredValue.of(rows.getFirst().getFirst());
         return switch (answer) {
-            case NONE -> Optional.empty();
+            case NONE, LISTS -> Optional.empty();
             case VALUE, TAKEN, TOKEN -> Optional.of(new Found(first));
             case NUMBER -> Optional.of(new Found(first == null ? 0L : first));
             case NEW -> Optional.ofNullable(first).map(Found::new);

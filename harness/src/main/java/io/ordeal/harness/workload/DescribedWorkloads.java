@@ -16,7 +16,35 @@ import java.util.Optional;
 /** Workloads of stores that users describe, and the operations that a description has to have for them. */
 public final class DescribedWorkloads {
 
+    /** One for each kind of data, with the weakest promise, since a file does not say what its store keeps. */
+    private static final List<String> WEAKEST = List.of(
+            "register",
+            "queue-at-least-once",
+            "set-eventual",
+            "counter",
+            "ids",
+            "mutex",
+            "log",
+            "bank",
+            "txn-read-committed");
+
     private DescribedWorkloads() {}
+
+    /** Returns a workload for each kind of data that a store has. Of a client program, only keys are known. */
+    static List<Workload> all(StoreAccess access) {
+        return WEAKEST.stream()
+                .limit(access instanceof ClientProgram ? 1 : WEAKEST.size())
+                .map(name -> fitted(access, Workloads.named(name)))
+                .filter(part -> operations(part).stream()
+                        .allMatch(each -> access.lack(each).isEmpty()))
+                .toList();
+    }
+
+    private static Workload fitted(StoreAccess access, Workload part) {
+        return part.name().equals(TestPlan.DEFAULT_WORKLOAD)
+                ? new RegisterWorkload(access.lack(StoreOperation.CAS).isEmpty())
+                : part;
+    }
 
     /**
      * Returns a workload with the operations that the store of a plan has.
@@ -28,11 +56,8 @@ public final class DescribedWorkloads {
         if (access instanceof EtcdApi) {
             return named;
         }
-        List<Workload> parts = named.parts().stream()
-                .map(part -> part.name().equals(TestPlan.DEFAULT_WORKLOAD)
-                        ? new RegisterWorkload(access.lack(StoreOperation.CAS).isEmpty())
-                        : part)
-                .toList();
+        List<Workload> parts =
+                named.parts().stream().map(part -> fitted(access, part)).toList();
         parts.forEach(part -> require(plan, access, part));
         return MixedWorkload.of(parts);
     }
@@ -80,6 +105,9 @@ public final class DescribedWorkloads {
 
     /** Returns what a file calls an operation; empty if it cannot describe it. */
     public static Optional<StoreOperation> find(Workload workload, Op op) {
+        if (op.f().equals(ListAppend.F)) {
+            return Optional.of(StoreOperation.COMMIT);
+        }
         return workload.parts().stream()
                 .filter(part -> workload.parts().size() == 1 || part.owns(op.value()))
                 .flatMap(part -> operations(part).stream())

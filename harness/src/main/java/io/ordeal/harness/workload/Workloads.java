@@ -3,6 +3,8 @@ package io.ordeal.harness.workload;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.definition.EtcdApi;
+import io.ordeal.harness.definition.StoreAccess;
+import io.ordeal.harness.definition.StoreDefinition;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import java.util.ArrayList;
@@ -48,9 +50,17 @@ public final class Workloads {
 
     private Workloads() {}
 
-    /** Returns those whose operations the system of a plan has, unless its description says so. */
+    /** Returns those whose operations the system of a plan has. */
     public static List<Workload> all(TestPlan plan) {
-        return EtcdApi.isV3(plan) ? ALL.stream().filter(EtcdV3Calls::has).toList() : ALL;
+        if (EtcdApi.isV3(plan)) {
+            return ALL.stream().filter(EtcdV3Calls::has).toList();
+        }
+        StoreAccess access = plan.definition().isEmpty()
+                ? EtcdApi.V2
+                : StoreDefinition.parse(plan.definition()).access();
+        List<Workload> described = access == EtcdApi.V2 ? ALL : DescribedWorkloads.all(access);
+        // Without any, the refusal of the usual one says what to add.
+        return described.isEmpty() ? List.of(ALL.getFirst()) : described;
     }
 
     /** Returns the names of a random mixture: two to five workloads, with commas between them. */
@@ -58,7 +68,7 @@ public final class Workloads {
         return draw(ALL, random);
     }
 
-    /** Returns the same for some of the workloads. The last one, which makes any request, is in more than half of the mixtures. */
+    /** Returns the same for some of the workloads. The last one, which in {@link #ALL} makes any request, is in more than half of the mixtures. */
     public static String draw(List<Workload> among, SplittableRandom random) {
         var left = new ArrayList<>(among);
         int size = Math.min(left.size(), random.nextInt(2, LARGEST_MIXTURE + 1));

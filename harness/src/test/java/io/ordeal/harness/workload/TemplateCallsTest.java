@@ -7,6 +7,7 @@ import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.definition.Requests;
 import io.ordeal.harness.definition.StoreDefinition;
+import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
@@ -16,6 +17,7 @@ import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +224,96 @@ class TemplateCallsTest {
         HttpCalls.Send send = begin("bank", "transfer", "bank", List.of("a", "b", 3L));
         assertThat(send.call().form()).isEqualTo("bank-a,bank-b,3");
         assertThat(found(send.next().apply(answer(422, "")))).isEqualTo(Outcome.FAIL);
+    }
+
+    private static final String BATCHES = """
+        image: shop:1
+        port: 8080
+        txn:
+          read: '{"get": "$key"}'
+          append: '{"push": "$key", "value": $value}'
+          commit: {request: 'POST /txn [$steps]', value: /results/*/list, refused: 409}
+        """;
+
+    private static HttpCalls.Send transaction(String definition, List<?>... steps) {
+        Workload workload = Workloads.of(TestPlan.builder()
+                .system("store.yaml", definition)
+                .workload("txn-serializable")
+                .build());
+        return new TemplateCalls((Requests) StoreDefinition.parse(definition).access(), workload)
+                .begin(new Op(0, 3, "txn", List.of(steps)));
+    }
+
+    /** An answer has an entry for each step or for each read. One that lacks a list must not look like an empty one. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "200 | {'results': [{'list': [1, '2']}, {}, {'list': []}]} | [[r, list0, [1, 2]], [append, list1, 7], [r, list2, []]]",
+                "200 | {'results': [{'list': '1,2'}, {'list': null}]}      | [[r, list0, [1, 2]], [append, list1, 7], [r, list2, []]]",
+                "200 | {'results': [{'list': [1]}, {}, {}]}                | INFO",
+                "200 | {'results': [{'list': [1]}]}                        | INFO",
+                "200 | {'error': 'starting'}                               | INFO",
+                "500 | {'results': [{'list': [1]}, {'list': []}]}          | INFO",
+                "409 | {}                                                  | FAIL",
+            })
+    void transactionIsOneRequestWithAllSteps(int status, String body, String expected) {
+        HttpCalls.Send send =
+                transaction(BATCHES, ListAppend.read("list0"), ListAppend.append("list1", 7), ListAppend.read("list2"));
+        assertThat(send.call())
+                .isEqualTo(new Call(
+                                "POST",
+                                "/txn",
+                                "[{\"get\": \"list0\"},{\"push\": \"list1\", \"value\": 7},{\"get\": \"list2\"}]")
+                        .json());
+
+        var result = (Result) send.next().apply(answer(status, body.replace('\'', '"')));
+        assertThat(result.outcome() == Outcome.OK ? result.value() : result.outcome())
+                .hasToString(expected);
+    }
+
+    @Test
+    void transactionThatOnlyReadsFailsWithoutAnAnswer() {
+        HttpCalls.Send send = transaction(BATCHES.replace("value: /results/*/list, ", ""), ListAppend.read("list0"));
+
+        assertThat(((Result) send.next().apply(new Reply.Lost("lost"))).outcome())
+                .isEqualTo(Outcome.FAIL);
+        assertThat(((Result) send.next().apply(answer(200, "[[4, 5]]"))).value())
+                .hasToString("[[r, list0, [4, 5]]]");
+    }
+
+    @Test
+    void transactionsNeedAllThreeFields() {
+        assertThatThrownBy(() -> transaction(BATCHES.replaceAll(" *commit:.*\n", "")))
+                .isInstanceOf(InvalidPlanException.class)
+                .hasMessageStartingWith("line 4: commit is missing");
+        assertThatThrownBy(() -> transaction(BATCHES.replace("[$steps]", "[]")))
+                .hasMessageContaining("$steps is missing");
+        assertThatThrownBy(() -> transaction(SHOP)).hasMessageContaining("under `txn:`");
+    }
+
+    /** Nothing says which promise a store keeps, so that it is the weakest. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SHOP | register",
+                "BATCHES | txn-read-committed",
+                "OTHER_DATA | queue-at-least-once set-eventual mutex log bank"
+            })
+    void allStandsForTheDataThatTheFileHas(String file, String names) {
+        String definition = Map.of("SHOP", SHOP, "BATCHES", BATCHES, "OTHER_DATA", OTHER_DATA)
+                .getOrDefault(file, "");
+        TestPlan plan = TestPlan.builder()
+                .system("store.yaml", definition)
+                .workload("all")
+                .build();
+
+        assertThat(Workloads.all(plan)).extracting(Workload::name).containsExactly(names.split(" "));
+        String drawn = Workloads.draw(Workloads.all(plan), new SplittableRandom(1));
+        assertThat(Workloads.of(plan.toBuilder().workload(drawn).build()).name())
+                .isEqualTo(drawn);
     }
 
     @Test
