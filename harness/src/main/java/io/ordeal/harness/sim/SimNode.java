@@ -220,7 +220,7 @@ final class SimNode {
                 trace.map(follower -> follower.call(request, answer)).orElse(answer);
         var call = new SimCall(answered, running.calls::remove);
         running.calls.add(call);
-        running.runCall(() -> running.node.handle(request, call::receive));
+        running.runCall(() -> running.node.clients().handle(request, call::receive));
         return () -> running.runCall(call::hangUp);
     }
 
@@ -277,7 +277,7 @@ final class SimNode {
         }
 
         private void settle() {
-            node.flush();
+            node.clients().flush();
             afterEvent.accept(SimNode.this);
             if (running() && node.raft() == null) {
                 end();

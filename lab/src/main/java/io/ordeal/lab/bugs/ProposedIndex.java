@@ -34,7 +34,7 @@ public final class ProposedIndex {
         if (raft == null || !raft.isLeader() || !(input instanceof Input.Proposed proposed)) {
             return;
         }
-        Map<Long, RequestId> own = of(ServerInternals.field(runtime, "requests"));
+        Map<Long, RequestId> own = of(ServerInternals.field(ServerInternals.field(runtime, "clients"), "requests"));
         long index = raft.log().lastIndex() - proposed.proposals().size();
         for (Proposal proposal : proposed.proposals()) {
             index++;

@@ -76,7 +76,7 @@ final class ReadBugs {
                     "stale read after a clock jump",
                     change("node.NodeSettings", "<init>", WithLeases.class),
                     change("node.LeaderLease", "<init>", ForSkewedClocks.class),
-                    change("node.Node", "flush", ServerClock.Entered.class),
+                    change("node.ClientRequestHandler", "flush", ServerClock.Entered.class),
                     change("node.Node", "step", ServerClock.Entered.class),
                     change("node.LeaderLease", "renew", SecondByWallClock.class),
                     change("node.LeaderLease", "isValid", SecondByWallClock.class),

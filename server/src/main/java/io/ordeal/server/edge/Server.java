@@ -157,7 +157,7 @@ final class Server implements AutoCloseable {
     }
 
     private void afterBatch() {
-        node.flush();
+        node.clients().flush();
         if (node.isRemoved() && !removed) {
             removed = true;
             try {
@@ -255,7 +255,7 @@ final class Server implements AutoCloseable {
     }
 
     private void handle(Request request, Consumer<Reply> answer) {
-        loop.execute(() -> node.handle(request, reply -> answer.accept(withListenerOnLoop(reply))));
+        loop.execute(() -> node.clients().handle(request, reply -> answer.accept(withListenerOnLoop(reply))));
     }
 
     private Reply withListenerOnLoop(Reply reply) {

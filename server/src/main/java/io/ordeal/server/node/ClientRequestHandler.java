@@ -24,7 +24,10 @@ import io.ordeal.server.node.StateMachine.KeyOutcome;
 import io.ordeal.server.node.StateMachine.Outcome;
 import io.ordeal.server.ports.Clock;
 import io.ordeal.server.raft.Entry;
+import io.ordeal.server.raft.Input;
+import io.ordeal.server.raft.MembershipChange;
 import io.ordeal.server.raft.NodeId;
+import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.RequestId;
 import java.time.Duration;
@@ -34,9 +37,13 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of this node's clients: from local state, or through the cluster. */
-final class ClientRequestHandler {
+/**
+ * Handles the requests of this node's clients: from local state, or through the cluster. It passes these to Raft in batches, and
+ * again until they are answered or their time is over.
+ */
+final class ClientRequestHandler implements ClientRequests {
 
     /** The same timeout as in etcd. */
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(1);
@@ -61,8 +68,14 @@ final class ClientRequestHandler {
     private final Watchers watchers;
     final ReplicationStatistics replication;
     final MembershipChangeRequests changes;
-    final LeadershipTransferRequests transfers;
+    private final LeadershipTransferRequests transfers;
     private final AttributePublisher publication;
+    private final Optional<LeaderLease> lease;
+    private final PeriodicTask retries;
+
+    /** Takes the inputs of Raft; null as long as no request may be passed to it. */
+    private @Nullable Consumer<Input> inputs;
+
     private boolean closed;
 
     /** @param reached whether messages can be delivered to a node at the moment */
@@ -89,6 +102,17 @@ final class ClientRequestHandler {
         this.changes = new MembershipChangeRequests(machine, identity, requests, reached, clock);
         this.transfers = new LeadershipTransferRequests(identity, raft, clock, settings.election());
         this.publication = new AttributePublisher(settings, machine, requests, this::deadline);
+        this.lease = settings.lease();
+        this.retries = new PeriodicTask(clock, settings.heartbeat(), this::hasPendingRequests, this::expireAndResubmit);
+    }
+
+    /** From now on, requests may be passed to Raft, which {@code next} does. */
+    void startServing(Consumer<Input> next) {
+        inputs = next;
+    }
+
+    boolean isServing() {
+        return inputs != null;
     }
 
     /** The node was removed from the cluster for ever: fails all pending requests. */
@@ -103,8 +127,8 @@ final class ClientRequestHandler {
         closed = true;
     }
 
-    /** Handles one request; {@code answer} receives one reply, unless the node stops first. */
-    void handle(Request request, Consumer<Reply> answer) {
+    @Override
+    public void handle(Request request, Consumer<Reply> answer) {
         Intent intent = api.interpret(request, expiryClock.millis());
         long deadline = deadline();
         if (!machine.auth().enabled()) {
@@ -218,6 +242,62 @@ final class ClientRequestHandler {
         }
     }
 
+    @Override
+    public void flush() {
+        Consumer<Input> next = inputs;
+        if (next == null || !hasPendingRequests()) {
+            return;
+        }
+        long now = clock.nanos();
+        List<Proposal> proposals = requests.proposals(now);
+        List<RequestId> queries = readsWithoutLease(requests.queries(now), now);
+        List<MembershipChange> dueChanges = changes.takeDue();
+        List<NodeId> dueTransfers = transfers.takeDue();
+        if (!proposals.isEmpty()) {
+            next.accept(new Input.Proposed(proposals));
+        }
+        if (!queries.isEmpty()) {
+            next.accept(new Input.ReadRequested(queries));
+        }
+        if (!dueChanges.isEmpty() || !dueTransfers.isEmpty()) {
+            var unnumbered = new RequestId(settings.id(), 0, 0);
+            dueChanges.forEach(change -> next.accept(new Input.MembershipChangeRequested(unnumbered, change)));
+            dueTransfers.forEach(target -> next.accept(new Input.LeadershipTransferRequested(target)));
+        }
+        retries.start();
+    }
+
+    /** Returns whether a request waits for the cluster. */
+    private boolean hasPendingRequests() {
+        return !closed && !(requests.isEmpty() && changes.isEmpty() && transfers.isEmpty());
+    }
+
+    /**
+     * Answers reads under a valid lease at once. Returns the reads that need a confirmation, or one that renews the
+     * lease if that is due.
+     */
+    private List<RequestId> readsWithoutLease(List<RequestId> queries, long now) {
+        if (queries.isEmpty()
+                || lease.filter(held -> held.isValid(raft.get(), now)).isEmpty()) {
+            return queries;
+        }
+        requests.confirmed(queries, raft.get().commitIndex());
+        answerReads();
+        return lease.filter(held -> held.needsRenewal(now))
+                .map(held -> List.of(requests.leaseRenewal(now, now + held.nanos())))
+                .orElse(List.of());
+    }
+
+    /** Fails expired requests, and resubmits those that have been unanswered for an election timeout. */
+    private void expireAndResubmit() {
+        long now = clock.nanos();
+        requests.expire(now);
+        requests.resubmit(now, settings.election().toNanos());
+        changes.expireAndRepeat();
+        transfers.expire();
+        flush();
+    }
+
     /** An entry was applied: answers its client and notifies watches. */
     void applied(Entry entry, Outcome outcome) {
         requests.applied(entry.proposal().orElseThrow().request(), outcome);
@@ -245,19 +325,28 @@ final class ClientRequestHandler {
         publication.publishIfChanged();
     }
 
-    /** These reads are linearizable from {@code index} on. Returns when the last pending one was requested. */
-    OptionalLong confirmed(List<RequestId> requestIds, long index) {
+    /** A majority has confirmed that these reads are linearizable from {@code index} on. */
+    void confirmed(List<RequestId> requestIds, long index) {
         OptionalLong requested = requests.confirmed(requestIds, index);
         answerReads();
-        return requested;
+        requested.ifPresent(moment -> lease.ifPresent(held -> held.renew(raft.get(), moment)));
     }
 
     private void answerReads() {
         requests.answerReads(machine.applied());
     }
 
+    /** Raft has made a step. */
+    void stepped(RaftState before, RaftState after) {
+        lease.ifPresent(held -> held.stepped(after));
+        boolean newLeader = before.term() != after.term() || !before.leader().equals(after.leader());
+        if (newLeader && after.leader().isPresent()) {
+            leaderChanged();
+        }
+    }
+
     /** A message from a new leader, or of a new term, has arrived. */
-    void leaderChanged() {
+    private void leaderChanged() {
         requests.resubmitAll();
         identity.leaderChanged(clock.wallMillis());
         transfers.leaderChanged(raft.get().leader());

@@ -17,7 +17,6 @@ import io.ordeal.server.raft.HardState;
 import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.NodeId;
-import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.Raft;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.RequestId;
@@ -25,7 +24,6 @@ import io.ordeal.server.raft.Snapshot;
 import io.ordeal.server.raft.Step;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives Raft on one node: passes inputs to it and performs its effects. All methods must be called on the node's loop,
- * and all callbacks run on it. {@link #flush} ends a turn of that loop.
+ * and all callbacks run on it. Requests go to {@link #clients}, and come here only as inputs of Raft.
  */
 public final class Node {
 
@@ -47,7 +45,6 @@ public final class Node {
     private final Consumer<Throwable> onFailure;
     private final MessagesAwaitingDisk pendingSends;
     private final Timers timers;
-    private final PeriodicTask retries;
     private final ExpiryClock expiryClock;
     private final KeyExpiry expiry;
     private final StateMachine machine = new StateMachine();
@@ -83,7 +80,7 @@ public final class Node {
         this.timers = new Timers(clock, random, settings, timeout -> handle(new Input.TimedOut(timeout)));
         this.authorizer = new Authorizer(random, passwords, machine::auth);
         this.recorder = new EventRecorder(settings.id(), clock, events);
-        this.retries = new PeriodicTask(clock, settings.heartbeat(), this::hasPendingRequests, this::expireAndResubmit);
+
         this.expiryClock = new ExpiryClock(clock);
         this.expiry = new KeyExpiry(clock, expiryClock, machine, this::leads, this::expire);
     }
@@ -151,28 +148,18 @@ public final class Node {
 
     public void receive(NodeId from, Message message) {
         if (runtime != null) {
-            runtime.clients.replication.received(from, message);
-            runtime.received(message);
+            runtime.received(from, message);
         }
         handle(new Input.Received(from, message));
     }
 
-    /** Handles a client's request; {@code answer} receives one reply, unless the node stops first. */
-    public void handle(Request request, Consumer<Reply> answer) {
-        if (runtime != null) {
-            runtime.clients.handle(request, answer);
-        } else {
-            answer.accept(new Reply.Whole(new EtcdV2(settings.clusterId()).failed(ClientRequestHandler.STOPPED)));
-        }
+    /** Returns what takes the requests of clients. While the node is not running, it refuses all. */
+    public ClientRequests clients() {
+        return runtime == null ? this::refuse : runtime.clients;
     }
 
-    /** Ends a turn of the loop: passes all client requests of the turn to Raft in one batch. */
-    public void flush() {
-        NodeRuntime now = runtime;
-        if (now != null && now.serving && now.hasPendingRequests()) {
-            now.takeInputs(clock.nanos()).forEach(this::handle);
-            retries.start();
-        }
+    private void refuse(Request request, Consumer<Reply> answer) {
+        answer.accept(new Reply.Whole(new EtcdV2(settings.clusterId()).failed(ClientRequestHandler.STOPPED)));
     }
 
     /** Returns the node's metrics; empty while it is not running. */
@@ -231,19 +218,18 @@ public final class Node {
             observer.stepped(Optional.of(input), step);
         }
         perform(step);
-        now.afterStep(before);
-        now.snapshots.discardUnneeded(input, now.raft);
+        now.afterStep(before, input);
         expiry.startIfNeeded();
     }
 
     private boolean leads() {
         NodeRuntime now = runtime;
-        return now != null && now.serving && now.raft.isLeader();
+        return now != null && now.clients.isServing() && now.raft.isLeader();
     }
 
     private void expire(long moment) {
         handle(new Input.Proposed(
-                List.of(Objects.requireNonNull(runtime).requests.expiryProposal(moment))));
+                List.of(Objects.requireNonNull(runtime).clients.requests.expiryProposal(moment))));
     }
 
     private void perform(Step step) {
@@ -276,9 +262,10 @@ public final class Node {
                     now.clients.removedFromCluster();
                     stop();
                 }
-                case Effect.RefuseProposals(List<RequestId> requestIds) -> now.requests.refused(requestIds);
-                case Effect.RefuseReads(List<RequestId> requestIds) -> now.requests.refused(requestIds);
-                case Effect.ConfirmReads(List<RequestId> requestIds, long index) -> now.confirmed(requestIds, index);
+                case Effect.RefuseProposals(List<RequestId> requestIds) -> now.clients.requests.refused(requestIds);
+                case Effect.RefuseReads(List<RequestId> requestIds) -> now.clients.requests.refused(requestIds);
+                case Effect.ConfirmReads(List<RequestId> requestIds, long index) ->
+                    now.clients.confirmed(requestIds, index);
             }
         }
     }
@@ -292,19 +279,6 @@ public final class Node {
                 handle(new Input.Persisted(last));
             }
         });
-    }
-
-    /** While requests are pending: fails expired ones and resubmits unanswered ones. */
-    private void expireAndResubmit() {
-        NodeRuntime now = runtime;
-        if (now != null) {
-            now.expireAndResubmit(clock.nanos(), settings.election().toNanos());
-            flush();
-        }
-    }
-
-    private boolean hasPendingRequests() {
-        return runtime != null && runtime.hasPendingRequests();
     }
 
     private void fail(Throwable cause) {
@@ -321,12 +295,7 @@ public final class Node {
         final Journal journal;
         final Snapshotter snapshots;
         final ClientRequestHandler clients;
-        final PendingRequests requests;
-        private final Optional<LeaderLease> lease = settings.lease();
         RaftState raft;
-
-        /** Whether client requests may be passed to Raft yet. */
-        boolean serving;
 
         /** Whether the leader has committed entries that this node lacks, so that those that arrive are old. */
         private boolean behind;
@@ -335,41 +304,27 @@ public final class Node {
             this.journal = journal;
             this.snapshots = snapshots;
             this.clients = clients;
-            this.requests = clients.requests;
+
             this.raft = raft;
         }
 
         /** The boot number is durable. */
         void startServing() {
-            serving = true;
+            clients.startServing(Node.this::handle);
             snapshots.allowWriting();
         }
 
-        void received(Message message) {
+        void received(NodeId from, Message message) {
+            clients.replication.received(from, message);
             if (message instanceof Message.AppendEntries append) {
                 behind = append.leaderCommit()
                         > append.previous().index() + append.entries().size();
             }
         }
 
-        /** Reacts to a new leader after a step of Raft. */
-        void afterStep(RaftState before) {
-            lease.ifPresent(held -> held.stepped(raft));
-            boolean newLeader = before.term() != raft.term() || !before.leader().equals(raft.leader());
-            if (newLeader && raft.leader().isPresent()) {
-                clients.leaderChanged();
-            }
-        }
-
-        /** A majority has confirmed that these reads are linearizable from {@code index} on. */
-        void confirmed(List<RequestId> requestIds, long index) {
-            clients.confirmed(requestIds, index)
-                    .ifPresent(requested -> lease.ifPresent(held -> held.renew(raft, requested)));
-        }
-
-        /** Returns whether a request waits for the cluster. */
-        boolean hasPendingRequests() {
-            return !requests.isEmpty() || !clients.changes.isEmpty() || !clients.transfers.isEmpty();
+        void afterStep(RaftState before, Input input) {
+            clients.stepped(before, raft);
+            snapshots.discardUnneeded(input, raft);
         }
 
         /** Returns whether a leader waits for this node's disk, or this node leads and at most one entry is pending. */
@@ -377,52 +332,6 @@ public final class Node {
             return raft.isLeader()
                     ? raft.commitIndex() + 1 >= raft.log().lastIndex()
                     : raft.leader().isPresent();
-        }
-
-        /**
-         * Fails expired requests and resubmits unanswered ones.
-         *
-         * @param patience nanoseconds after which a request counts as unanswered for the first time
-         */
-        void expireAndResubmit(long nanos, long patience) {
-            requests.expire(nanos);
-            requests.resubmit(nanos, patience);
-            clients.changes.expireAndRepeat();
-            clients.transfers.expire();
-        }
-
-        /** Returns the new or repeated client requests as inputs for Raft. */
-        List<Input> takeInputs(long nanos) {
-            var taken = new ArrayList<Input>(2);
-            List<Proposal> proposals = requests.proposals(nanos);
-            if (!proposals.isEmpty()) {
-                taken.add(new Input.Proposed(proposals));
-            }
-            List<RequestId> queries = readsWithoutLease(requests.queries(nanos), nanos);
-            if (!queries.isEmpty()) {
-                taken.add(new Input.ReadRequested(queries));
-            }
-            clients.changes
-                    .takeDue()
-                    .forEach(change ->
-                            taken.add(new Input.MembershipChangeRequested(new RequestId(settings.id(), 0, 0), change)));
-            clients.transfers.takeDue().forEach(target -> taken.add(new Input.LeadershipTransferRequested(target)));
-            return taken;
-        }
-
-        /**
-         * Answers reads under a valid lease at once. Returns the reads that need a confirmation, or one that renews the
-         * lease if that is due.
-         */
-        private List<RequestId> readsWithoutLease(List<RequestId> queries, long nanos) {
-            if (queries.isEmpty()
-                    || lease.filter(held -> held.isValid(raft, nanos)).isEmpty()) {
-                return queries;
-            }
-            clients.confirmed(queries, raft.commitIndex());
-            return lease.filter(held -> held.needsRenewal(nanos))
-                    .map(held -> List.of(requests.leaseRenewal(nanos, nanos + held.nanos())))
-                    .orElse(List.of());
         }
 
         NodeMetrics metrics() {
@@ -434,7 +343,7 @@ public final class Node {
                     raft.term(),
                     raft.commitIndex(),
                     machine.applied(),
-                    requests.proposalCounts(),
+                    clients.requests.proposalCounts(),
                     recorder.snapshotCounts(),
                     clients.statistics());
         }

@@ -78,7 +78,7 @@ class LaggingNodeTest {
             clock.pass(500);
         }
         var replies = new ArrayList<Reply>();
-        node.handle(Request.of("GET", "/v2/keys/x"), replies::add);
+        node.clients().handle(Request.of("GET", "/v2/keys/x"), replies::add);
         byte[] body = ((Reply.Whole) replies.getFirst()).response().body();
         assertThat(new String(body, StandardCharsets.UTF_8)).contains("\"ttl\":" + ttl);
     }
