@@ -236,8 +236,8 @@ final class Nemesis {
             queue(fault).next();
             return;
         }
-        String does = TargetText.of(resolution.fault(), cluster.nodes());
-        var begun = new NemesisEvent(fault, does, resolution.remark(), Optional.empty());
+        var targets = FaultTargets.of(resolution.fault(), cluster.nodes());
+        var begun = new NemesisEvent(fault, targets, resolution.remark(), Optional.empty());
         record(begun);
         Duration limit = fault instanceof Fault.OfVersions
                 ? TIMEOUT.multipliedBy(cluster.nodes().size())

@@ -3,6 +3,7 @@ package io.ordeal.harness.run;
 import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.histories.op.Plain;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
@@ -10,7 +11,6 @@ import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of the nemesis in a history: the beginning or the end of an injection, or of healing.
  *
- * @param does the targets, such as {@code n1 n4 | n2 n3 n5}; empty if the fault needs none
+ * @param fault as it was planned
  * @param remark how the targets differ from what the fault asks for
  * @param evidence the observed effect; empty at the beginning of the injection
  */
-public record NemesisEvent(Fault fault, String does, Optional<String> remark, Optional<FaultEvidence> evidence) {
+public record NemesisEvent(
+        Fault fault, FaultTargets targets, Optional<String> remark, Optional<FaultEvidence> evidence) {
 
     /** Name and value of the fact that a change of members failed although there was no other fault. */
     static final String OTHER_FAULTS = "other faults";
@@ -44,6 +45,11 @@ public record NemesisEvent(Fault fault, String does, Optional<String> remark, Op
     /** The first word of a fault: {@code partition}, {@code kill}, {@code heal}. */
     public static String kind(Fault fault) {
         return fault.text().split(" ", 2)[0];
+    }
+
+    /** Returns the targets for people, such as {@code n1 n4 | n2 n3 n5}. */
+    public String does() {
+        return targets.text();
     }
 
     public boolean ended() {
@@ -69,7 +75,7 @@ public record NemesisEvent(Fault fault, String does, Optional<String> remark, Op
 
     /** Returns the nodes that the fault is aimed at. */
     public SortedSet<NodeName> nodes() {
-        return TargetText.nodes(does);
+        return targets.nodes();
     }
 
     /** Returns those of them on which it took effect; none before the injection has ended. */
@@ -99,22 +105,22 @@ public record NemesisEvent(Fault fault, String does, Optional<String> remark, Op
 
     /** Returns the links that a partition cuts. */
     public Grudge grudge() {
-        return TargetText.readGrudge(does);
+        return targets.grudge();
     }
 
     NemesisEvent ended(FaultEvidence seen) {
-        return new NemesisEvent(fault, does, remark, Optional.of(seen));
+        return new NemesisEvent(fault, targets, remark, Optional.of(seen));
     }
 
     /**
-     * Returns the value of the entry in the history.
+     * Returns the value of the entry in the history. It keeps this event, so that only stored histories are read from text.
      *
      * @param clocks what {@link ClockFacts} says after it
      */
-    Map<String, @Nullable Object> value(Map<String, Object> clocks) {
+    Object value(Map<String, Object> clocks) {
         var value = new LinkedHashMap<String, @Nullable Object>();
         value.put("fault", fault.text());
-        value.put("does", does);
+        value.put("does", does());
         remark.ifPresent(text -> value.put("remark", text));
         evidence.ifPresent(seen -> {
             value.put(EFFECT, seen.tookEffect());
@@ -122,14 +128,14 @@ public record NemesisEvent(Fault fault, String does, Optional<String> remark, Op
             value.put(NODES, plain(seen.nodes().values()));
         });
         value.put(ClockFacts.FIELD, clocks);
-        return Collections.unmodifiableMap(value);
+        return Plain.describing(new NemesisEvent(fault, targets, remark, evidence(value)), value);
     }
 
     private static Map<String, Object> plain(Map<String, Object> facts) {
         var plain = new TreeMap<String, Object>();
         facts.forEach((name, fact) ->
                 plain.put(name, fact instanceof Number number ? (Object) number.longValue() : fact.toString()));
-        return Collections.unmodifiableMap(plain);
+        return plain;
     }
 
     private static Map<String, Object> plain(Collection<NodeEffect> effects) {
@@ -139,22 +145,28 @@ public record NemesisEvent(Fault fault, String does, Optional<String> remark, Op
             facts.put(EFFECT, effect.tookEffect());
             plain.put(effect.node().value(), facts);
         });
-        return Collections.unmodifiableMap(plain);
+        return plain;
     }
 
     /** Reads an entry of a history; empty if it is not about a fault that is known, such as the mark of a phase. */
     public static Optional<NemesisEvent> of(Disturbance entry) {
+        if (Plain.source(entry.value()) instanceof NemesisEvent recorded) {
+            return Optional.of(recorded);
+        }
         if (!(entry.value() instanceof Map<?, ?> value) || !(value.get("fault") instanceof String fault)) {
             return Optional.empty();
         }
         return known(fault)
                 .map(known -> new NemesisEvent(
                         known,
-                        String.valueOf(value.get("does")),
+                        FaultTargets.read(known, String.valueOf(value.get("does"))),
                         Optional.ofNullable(value.get("remark")).map(Object::toString),
-                        value.get(EFFECT) instanceof Boolean effect
-                                ? Optional.of(evidence(effect, value))
-                                : Optional.empty()));
+                        evidence(value)));
+    }
+
+    /** Returns the evidence as a history has it, with all numbers as longs; empty at the beginning of an injection. */
+    private static Optional<FaultEvidence> evidence(Map<?, ?> value) {
+        return value.get(EFFECT) instanceof Boolean effect ? Optional.of(evidence(effect, value)) : Optional.empty();
     }
 
     private static FaultEvidence evidence(boolean tookEffect, Map<?, ?> value) {

@@ -2,6 +2,7 @@ package io.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.harness.run.FaultTargets;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunProgressTest {
 
     private static NemesisEvent event(String fault, String does, FaultEvidence evidence) {
-        return new NemesisEvent(Fault.parse(fault), does, Optional.empty(), Optional.of(evidence));
+        Fault parsed = Fault.parse(fault);
+        return new NemesisEvent(parsed, FaultTargets.read(parsed, does), Optional.empty(), Optional.of(evidence));
     }
 
     private static FaultEvidence evidence(boolean effect) {

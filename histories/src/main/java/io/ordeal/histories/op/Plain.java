@@ -51,12 +51,25 @@ public final class Plain {
             case BigDecimal number -> new Literal(number.stripTrailingZeros() + "M");
             case List<?> list -> list(list, Plain::of);
             case Set<?> set -> set(set, Plain::of);
-            case Map<?, ?> map -> map(map, Plain::of);
+            case Map<?, ?> map -> map(map, Plain::of, null);
             default ->
                 throw new IllegalArgumentException("a history cannot hold a "
                         + value.getClass().getName() + " (" + value
                         + "); use null, booleans, numbers, strings, keywords, lists, sets and maps");
         };
+    }
+
+    /**
+     * Returns {@code map} in plain form, with the object that it describes, so that no reader in this process has to make that
+     * again. Like metadata in Clojure, the object is neither written to files nor compared.
+     */
+    public static Map<@Nullable Object, @Nullable Object> describing(Object source, Map<?, ?> map) {
+        return map(map, Plain::of, source);
+    }
+
+    /** Returns the object that a result of {@link #describing} describes; null for other values. */
+    public static @Nullable Object source(@Nullable Object value) {
+        return value instanceof PlainMap map ? map.source : null;
     }
 
     /**
@@ -73,7 +86,7 @@ public final class Plain {
             case Literal literal -> decimal(literal);
             case List<?> list -> list(list, Plain::comparable);
             case Set<?> set -> set(set, Plain::comparable);
-            case Map<?, ?> map -> map(map, Plain::comparable);
+            case Map<?, ?> map -> map(map, Plain::comparable, null);
             case null, default -> value;
         };
     }
@@ -123,10 +136,10 @@ public final class Plain {
         return new PlainSet(Collections.unmodifiableSet(copy));
     }
 
-    private static PlainMap map(Map<?, ?> map, UnaryOperator<@Nullable Object> element) {
+    private static PlainMap map(Map<?, ?> map, UnaryOperator<@Nullable Object> element, @Nullable Object source) {
         var copy = new LinkedHashMap<@Nullable Object, @Nullable Object>();
         map.forEach((key, value) -> copy.put(element.apply(key), element.apply(value)));
-        return new PlainMap(Collections.unmodifiableMap(copy));
+        return new PlainMap(Collections.unmodifiableMap(copy), source);
     }
 
     // Types of their own, so that a collection that is plain and immutable already is recognised and not copied again.
@@ -177,9 +190,11 @@ public final class Plain {
     private static final class PlainMap extends AbstractMap<@Nullable Object, @Nullable Object> {
 
         private final Map<@Nullable Object, @Nullable Object> entries;
+        private final @Nullable Object source;
 
-        private PlainMap(Map<@Nullable Object, @Nullable Object> entries) {
+        private PlainMap(Map<@Nullable Object, @Nullable Object> entries, @Nullable Object source) {
             this.entries = entries;
+            this.source = source;
         }
 
         @Override

@@ -8,14 +8,21 @@ import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The targets of resolved faults as a history records them. */
-final class TargetText {
+/**
+ * What a resolved fault is aimed at.
+ *
+ * @param nodes for a partition, those at the links that it cuts
+ * @param grudge the links that a partition cuts; none for other faults
+ * @param text as a history has it, such as {@code n1 n4 | n2 n3 n5}; empty if the fault needs no targets
+ */
+public record FaultTargets(SortedSet<NodeName> nodes, Grudge grudge, String text) {
 
     private static final String IGNORES = " ignores ";
 
@@ -25,12 +32,11 @@ final class TargetText {
     /** The same in histories of earlier versions. */
     private static final String EARLIER_NONE = "nobody";
 
-    private TargetText() {}
-
-    static String of(Fault fault, List<NodeName> nodes) {
+    /** @param members all nodes of the cluster */
+    static FaultTargets of(Fault fault, List<NodeName> members) {
         return switch (fault) {
-            case Fault.Partition partition -> grudge(partition.grudge(), nodes);
-            case Fault.OnNodes aimed -> names(aimed.nodes());
+            case Fault.Partition partition -> of(partition.grudge(), text(partition.grudge(), members));
+            case Fault.OnNodes aimed -> new FaultTargets(aimed.nodes(), Grudge.NONE, names(aimed.nodes()));
             case Fault.Heal _,
                     Fault.Ambush _,
                     Fault.Disarm _,
@@ -39,12 +45,23 @@ final class TargetText {
                     Fault.RepairDisks _,
                     Fault.Grow _,
                     Fault.RestoreMembers _,
-                    Fault.FinishUpgrade _ -> "";
+                    Fault.FinishUpgrade _ -> new FaultTargets(Collections.emptySortedSet(), Grudge.NONE, "");
         };
     }
 
+    private static FaultTargets of(Grudge grudge, String text) {
+        return new FaultTargets(Collections.unmodifiableSortedSet(grudge.names()), grudge, text);
+    }
+
+    /** Reads the targets of a fault in a stored history. */
+    public static FaultTargets read(Fault fault, String text) {
+        return fault instanceof Fault.Partition
+                ? of(readGrudge(text), text)
+                : new FaultTargets(Collections.unmodifiableSortedSet(readNodes(text)), Grudge.NONE, text);
+    }
+
     /** Returns components if the grudge has some, as {@code n1 | n2 n3}; else which node ignores which. */
-    private static String grudge(Grudge grudge, List<NodeName> nodes) {
+    private static String text(Grudge grudge, List<NodeName> nodes) {
         var components = new ArrayList<List<NodeName>>();
         for (NodeName node : nodes) {
             components.stream()
@@ -54,28 +71,27 @@ final class TargetText {
                             component -> component.add(node), () -> components.add(new ArrayList<>(List.of(node))));
         }
         return Grudge.between(components).equals(grudge)
-                ? components.stream().map(TargetText::names).collect(joining(" | "))
+                ? components.stream().map(FaultTargets::names).collect(joining(" | "))
                 : grudge.ignored().entrySet().stream()
                         .map(entry -> entry.getKey() + IGNORES + names(entry.getValue()))
                         .collect(joining(", "));
     }
 
-    /** Reads the targets of a partition. */
-    static Grudge readGrudge(String targets) {
+    private static Grudge readGrudge(String targets) {
         if (!targets.contains(IGNORES)) {
-            return Grudge.between(
-                    Stream.of(targets.split(" \\| ", -1)).map(TargetText::nodes).toList());
+            return Grudge.between(Stream.of(targets.split(" \\| ", -1))
+                    .map(FaultTargets::readNodes)
+                    .toList());
         }
         var ignored = new TreeMap<NodeName, SortedSet<NodeName>>();
         for (String entry : targets.split(", ", -1)) {
             String[] sides = entry.split(IGNORES, 2);
-            ignored.put(new NodeName(sides[0]), nodes(sides.length > 1 ? sides[1] : ""));
+            ignored.put(new NodeName(sides[0]), readNodes(sides.length > 1 ? sides[1] : ""));
         }
         return new Grudge(ignored);
     }
 
-    /** Reads the nodes that a fault is aimed at. */
-    static SortedSet<NodeName> nodes(String targets) {
+    private static SortedSet<NodeName> readNodes(String targets) {
         return Stream.of(targets.strip().split("\\s+", -1))
                 .filter(name -> !name.isEmpty() && !targets.equals(NONE) && !targets.equals(EARLIER_NONE))
                 .map(NodeName::new)

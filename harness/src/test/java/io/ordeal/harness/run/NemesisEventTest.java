@@ -1,0 +1,67 @@
+package io.ordeal.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.sim.SimulatedCluster;
+import io.ordeal.harness.workload.Workloads;
+import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.topology.NodeName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Entries of the nemesis, during a run and in a stored history. */
+class NemesisEventTest {
+
+    private static List<Disturbance> entries(long seed) {
+        TestPlan plan = TestPlan.builder()
+                .cluster(TestPlan.ClusterKind.SIM)
+                .workload("register")
+                .faults("all")
+                .seed(seed)
+                .timeLimit(Duration.ofSeconds(10))
+                .build();
+        var entries = new ArrayList<Disturbance>();
+        RunListener listener = event -> {
+            if (event instanceof Disturbance entry && entry.value() instanceof Map) {
+                entries.add(entry);
+            }
+        };
+        try (var cluster = SimulatedCluster.start(plan.nodes(), seed)) {
+            TestRun.perform(plan, Workloads.of(plan), cluster, listener, Optional::empty);
+        }
+        return entries;
+    }
+
+    private static NemesisEvent read(Object value) {
+        return NemesisEvent.of(new Disturbance(0, 0, "x", value)).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void runKeepsTheEventsThatItsStoredHistoryTells(long seed) {
+        assertThat(entries(seed)).isNotEmpty().allSatisfy(entry -> {
+            NemesisEvent kept = NemesisEvent.of(entry).orElseThrow();
+            assertThat(read(entry.value())).isSameAs(kept);
+            assertThat(read(new LinkedHashMap<>((Map<?, ?>) entry.value())))
+                    .isNotSameAs(kept)
+                    .isEqualTo(kept);
+        });
+    }
+
+    @Test
+    void nodesOfAPartitionAreThoseAtItsLinks() {
+        Fault partition = Fault.parse("partition some-links");
+        assertThat(FaultTargets.read(partition, "n1 ignores n2, n3 ignores n1").nodes())
+                .map(NodeName::value)
+                .containsExactly("n1", "n2", "n3");
+    }
+}
