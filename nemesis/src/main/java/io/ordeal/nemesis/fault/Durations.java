@@ -26,13 +26,11 @@ public final class Durations {
             Duration.ofMillis(1),
             Duration.ofSeconds(1));
 
-    private static final BigDecimal NANOS = BigDecimal.valueOf(1_000_000_000);
-
     private Durations() {}
 
     /** Writes a duration that is not negative: below a second in milliseconds, else in seconds. */
     public static String write(Duration duration) {
-        BigDecimal seconds = BigDecimal.valueOf(duration.toNanos()).divide(NANOS);
+        BigDecimal seconds = BigDecimal.valueOf(duration.toNanos(), 9);
         return duration.compareTo(Duration.ofSeconds(1)) < 0
                 ? plain(seconds.movePointRight(3)) + "ms"
                 : plain(seconds) + "s";

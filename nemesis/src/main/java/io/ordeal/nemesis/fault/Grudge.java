@@ -72,8 +72,10 @@ public record Grudge(SortedMap<NodeName, SortedSet<NodeName>> ignored) implement
     }
 
     /** Whether packets from {@code from} to {@code to} are dropped. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean cuts(NodeName from, NodeName to) {
-        return ignored.getOrDefault(to, Collections.emptySortedSet()).contains(from);
+        // A simulation asks this several times for each message, mostly of a whole network.
+        return this != NONE && ignored.get(to) instanceof SortedSet<NodeName> senders && senders.contains(from);
     }
 
     /** Returns the number of links that are cut, each direction on its own. */

@@ -1,8 +1,11 @@
 package io.ordeal.server.api;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.ordeal.server.keys.Text;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The parameters of the keys API. */
 enum Parameter {
@@ -22,7 +25,8 @@ enum Parameter {
     VALUE("value");
 
     private static final int LENGTH_MAX = 16;
-    private static final List<Parameter> ALL = List.of(values());
+    private static final Map<String, Parameter> BY_WORD =
+            Stream.of(values()).collect(toMap(Parameter::word, parameter -> parameter));
 
     private final String word;
 
@@ -36,15 +40,6 @@ enum Parameter {
     }
 
     static Optional<Parameter> of(Text name) {
-        if (name.length() > LENGTH_MAX) {
-            return Optional.empty();
-        }
-        String wanted = name.toString();
-        for (Parameter field : ALL) {
-            if (field.word.equals(wanted)) {
-                return Optional.of(field);
-            }
-        }
-        return Optional.empty();
+        return name.length() > LENGTH_MAX ? Optional.empty() : Optional.ofNullable(BY_WORD.get(name.toString()));
     }
 }

@@ -10,13 +10,13 @@ import java.util.TreeMap;
  *
  * @param method in upper case
  * @param target path and query of the request line
- * @param headers by name in lower case; the first value of repeated headers
+ * @param headers by name in lower case; the first value of repeated headers. Must not be modified afterwards
  * @param body must not be modified afterwards
  */
 public record Request(String method, String target, SortedMap<String, String> headers, byte[] body) {
 
     public Request {
-        headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
+        headers = Collections.unmodifiableSortedMap(headers);
     }
 
     /** A request without headers or body. */

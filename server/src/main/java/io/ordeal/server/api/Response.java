@@ -7,13 +7,13 @@ import java.util.TreeMap;
 /**
  * An HTTP response; the HTTP server adds length and connection headers.
  *
- * @param headers by name as sent
+ * @param headers by name as sent; must not be modified afterwards
  * @param body must not be modified afterwards
  */
 public record Response(int status, SortedMap<String, String> headers, byte[] body) {
 
     public Response {
-        headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
+        headers = Collections.unmodifiableSortedMap(headers);
     }
 
     /** Returns this response with another header. */

@@ -58,7 +58,9 @@ public final class EventDetector {
 
     private static void log(RaftState before, Step step, List<RaftEvent> events) {
         RaftState after = step.state();
-        for (Effect effect : step.effects()) {
+        // Without an iterator, which takes longer than all the rest.
+        for (int i = 0; i < step.effects().size(); i++) {
+            Effect effect = step.effects().get(i);
             if (effect instanceof Effect.Persist persist
                     && persist.keepThrough() < before.log().lastIndex()) {
                 long removed = before.log().lastIndex() - persist.keepThrough();

@@ -5,6 +5,7 @@ import io.ordeal.server.ports.Disk;
 import io.ordeal.server.raft.Entry;
 import io.ordeal.server.raft.EntryId;
 import io.ordeal.server.raft.HardState;
+import io.ordeal.server.raft.RaftLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -91,13 +92,16 @@ public final class Journal {
         recovery.readAll(files.stream().filter(Segment::isLogFile).sorted().toList());
         var journal = new Journal(disk, segmentBytes, onFailure, recovery);
         recovery.tornTail.ifPresent(journal::removeTornTail);
-        if (recovery.isOutdated()) {
+        RaftLog log = recovery.records.log(snapshot);
+        if (!log.contains(snapshot)) {
+            // The log is outdated, and only the snapshot counts.
+            log = RaftLog.after(snapshot);
             journal.resetAfter(snapshot);
         }
         return new RecoveredLog(
                 recovery.nextFrame,
                 recovery.records.hard,
-                recovery.log(),
+                log,
                 recovery.tornTail,
                 files.stream()
                         .filter(file -> !Segment.isLogFile(file) && !SnapshotFiles.isSnapshotFile(file))

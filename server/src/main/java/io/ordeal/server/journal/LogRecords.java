@@ -117,7 +117,9 @@ final class LogRecords {
             throw new FormatException("entry " + later.getFirst().id() + " to follow index " + keepThrough);
         }
         base = Math.min(base, keepThrough);
-        entries.subList((int) (keepThrough - base), entries.size()).clear();
+        if (keepThrough < last) {
+            entries.subList((int) (keepThrough - base), entries.size()).clear();
+        }
         entries.addAll(later);
         highest = Math.max(highest, keepThrough + later.size());
     }

@@ -3,7 +3,6 @@ package io.ordeal.server.journal;
 import io.ordeal.server.format.FormatException;
 import io.ordeal.server.ports.Disk;
 import io.ordeal.server.raft.EntryId;
-import io.ordeal.server.raft.RaftLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -44,15 +43,6 @@ final class LogRecovery {
 
     /** The segment to continue with. */
     record OpenSegment(String file, long bytes) {}
-
-    /** Returns whether the log lacks the snapshot's last entry, so that only the snapshot counts. */
-    boolean isOutdated() {
-        return !records.log(snapshot).contains(snapshot);
-    }
-
-    RaftLog log() {
-        return isOutdated() ? RaftLog.after(snapshot) : records.log(snapshot);
-    }
 
     void readAll(List<String> files) throws IOException {
         for (String file : files) {
@@ -128,12 +118,13 @@ final class LogRecovery {
         checkHeader(file, header.get());
         int offset = Segment.HEADER_BYTES;
         do {
-            Optional<String> damage = findDamage(bytes, offset);
+            Optional<Frame> frame = Frame.at(bytes, offset);
+            Optional<String> damage = findDamage(frame, bytes, offset);
             if (damage.isPresent()) {
                 handleDamage(file, bytes, offset, last, damage.get());
                 return;
             }
-            offset = replayFrame(file, bytes, offset);
+            offset = replayFrame(file, frame.orElseThrow(), bytes, offset);
         } while (offset < bytes.length);
         open = Optional.of(new OpenSegment(file, offset));
         if (!last) {
@@ -165,8 +156,7 @@ final class LogRecovery {
     }
 
     /** Returns what is wrong with the frame at {@code offset}, if anything is. */
-    private Optional<String> findDamage(byte[] bytes, int offset) {
-        Optional<Frame> header = Frame.at(bytes, offset);
+    private Optional<String> findDamage(Optional<Frame> header, byte[] bytes, int offset) {
         if (header.isEmpty()) {
             return Optional.of("frame " + nextFrame + " expected, but there is no intact header of a frame");
         }
@@ -182,8 +172,7 @@ final class LogRecovery {
     }
 
     /** Replays an intact frame and returns its end. */
-    private int replayFrame(String file, byte[] bytes, int offset) throws JournalException {
-        Frame frame = Frame.at(bytes, offset).orElseThrow();
+    private int replayFrame(String file, Frame frame, byte[] bytes, int offset) throws JournalException {
         if (frame.number() != nextFrame || frame.previous() != previousChecksum) {
             throw JournalException.corrupt(
                     file,

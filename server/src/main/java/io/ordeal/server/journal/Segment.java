@@ -3,10 +3,8 @@ package io.ordeal.server.journal;
 import io.ordeal.server.format.Checksum;
 import io.ordeal.server.format.Encoder;
 import java.nio.ByteBuffer;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /**
  * A log file: a header, then frames. Its name is the number of its first frame in 16 hexadecimal digits.
@@ -25,10 +23,9 @@ record Segment(int version, long first, int previous) {
 
     private static final long MAGIC = 0x6f72_646c_6f67_0000L;
     private static final String SUFFIX = ".log";
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.log");
 
     static String name(long first) {
-        return HexFormat.of().toHexDigits(first) + SUFFIX;
+        return NumberedFiles.name(first, SUFFIX);
     }
 
     /** Returns whether the name is that of a log file. */
@@ -38,9 +35,7 @@ record Segment(int version, long first, int previous) {
 
     /** Returns the number of the first frame, from the file's name. */
     static OptionalLong first(String file) {
-        return NAME.matcher(file).matches()
-                ? OptionalLong.of(HexFormat.fromHexDigitsToLong(file, 0, 16))
-                : OptionalLong.empty();
+        return NumberedFiles.number(file, SUFFIX);
     }
 
     static void writeHeader(Encoder out, long first, int previous) {

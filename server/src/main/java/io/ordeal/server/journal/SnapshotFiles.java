@@ -5,13 +5,11 @@ import io.ordeal.server.ports.Disk;
 import io.ordeal.server.raft.Snapshot;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * The snapshot files of a node, each named after the index of its last entry in 16 hexadecimal digits. A snapshot is
@@ -23,7 +21,6 @@ public final class SnapshotFiles {
 
     private static final String SUFFIX = ".snap";
     private static final String DRAFT = ".draft";
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.snap");
     private static final int READ_BYTES = 256 << 10;
 
     private final Disk disk;
@@ -53,7 +50,7 @@ public final class SnapshotFiles {
                 found.stream().filter(file -> file.endsWith(SUFFIX)).toList();
         var obsolete = new ArrayList<>(found);
         for (String file : whole) {
-            if (!NAME.matcher(file).matches()) {
+            if (NumberedFiles.number(file, SUFFIX).isEmpty()) {
                 throw JournalException.unusable(
                         file, "does not have the name of a snapshot; move it out of the data folder if it is not one");
             }
@@ -157,7 +154,7 @@ public final class SnapshotFiles {
     }
 
     private static String name(Snapshot snapshot) {
-        return HexFormat.of().toHexDigits(snapshot.index()) + SUFFIX;
+        return NumberedFiles.name(snapshot.index(), SUFFIX);
     }
 
     private final class WriteCallback implements Disk.Completion {

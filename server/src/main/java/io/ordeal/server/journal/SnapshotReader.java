@@ -31,7 +31,7 @@ public final class SnapshotReader {
          *
          * @throws FormatException if something is missing or inconsistent
          */
-        void end() throws FormatException;
+        default void end() throws FormatException {}
     }
 
     private final SectionReader sections;

@@ -52,12 +52,11 @@ public final class EventHistoryCodec {
         return new EventHistoryEncoder().encode(history).toBytes();
     }
 
-    /** Returns an encoder with what comes before the events. */
-    static Encoder begin(EventHistory history) {
+    /** Writes what comes before the events, and makes room for these. */
+    static void begin(Encoder out, EventHistory history) {
         long events = history.last() - history.oldest() + 1;
-        return new Encoder((int) events * USUAL_EVENT_BYTES + HEADER_BYTES)
-                .int8(VERSION)
-                .int64(history.last());
+        out.reserve((int) events * USUAL_EVENT_BYTES + HEADER_BYTES);
+        out.int8(VERSION).int64(history.last());
     }
 
     /** Writes what an index has, which may be no event. */

@@ -11,12 +11,17 @@ public final class EventHistoryEncoder {
     /** A longer encoding is not kept: long values would be in memory twice. */
     private static final int MOST_BYTES_KEPT = 1 << 20;
 
-    private static final Encoded NOTHING = new Encoded(EventHistory.empty(), new Encoder(0), new int[1]);
+    private Encoded latest = Encoded.nothing();
 
-    private Encoded latest = NOTHING;
+    /** Has the encoding before the latest one, and takes the next. */
+    private Encoder spare = new Encoder(0);
 
     /** @param starts where the event of each index begins in {@code bytes}, from the oldest on; then the end of the last */
     private record Encoded(EventHistory history, Encoder bytes, int[] starts) {
+
+        static Encoded nothing() {
+            return new Encoded(EventHistory.empty(), new Encoder(0), new int[1]);
+        }
 
         /** Returns the position after the event with this index, or before the first one. */
         int end(long index) {
@@ -36,9 +41,10 @@ public final class EventHistoryEncoder {
         }
     }
 
-    /** Returns an encoder that holds the encoded history, and nothing else. It must not be changed. */
+    /** Returns an encoder that holds the encoded history, and nothing else. It must not be changed, nor used after the next call. */
     Encoder encode(EventHistory history) {
-        Encoder out = EventHistoryCodec.begin(history);
+        Encoder out = spare.clear();
+        EventHistoryCodec.begin(out, history);
         long oldest = history.oldest();
         var starts = new int[(int) (history.last() - oldest + 2)];
         int next = 0;
@@ -55,7 +61,8 @@ public final class EventHistoryEncoder {
             EventHistoryCodec.write(out, history.eventAt(index));
             starts[next++] = out.size();
         }
-        latest = out.size() <= MOST_BYTES_KEPT ? new Encoded(history, out, starts) : NOTHING;
+        spare = latest.bytes();
+        latest = out.size() <= MOST_BYTES_KEPT ? new Encoded(history, out, starts) : Encoded.nothing();
         return out;
     }
 }

@@ -73,6 +73,9 @@ final class LeadershipTransferRequests {
     }
 
     private void end(Predicate<Pending> over, LeaderTransferResult how) {
+        if (pending.isEmpty()) {
+            return;
+        }
         List<Pending> ended = pending.stream().filter(over).toList();
         pending.removeAll(ended);
         ended.forEach(each -> each.answer().accept(how));

@@ -233,12 +233,12 @@ public final class Node {
     }
 
     private void perform(Step step) {
-        for (Effect effect : step.effects()) {
+        for (int i = 0; i < step.effects().size(); i++) {
             NodeRuntime now = runtime;
             if (now == null) {
                 return;
             }
-            switch (effect) {
+            switch (step.effects().get(i)) {
                 case Effect.Persist(HardState hard, long keepThrough, List<Entry> entries) ->
                     persist(now, hard, keepThrough, entries);
                 case Effect.ResetLog(EntryId base) -> now.journal.resetAfter(base);

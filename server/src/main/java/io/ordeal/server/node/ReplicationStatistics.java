@@ -10,8 +10,9 @@ import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.Message.AppendEntries;
 import io.ordeal.server.raft.NodeId;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Statistics of the AppendEntries messages that this node sends and receives. */
@@ -21,7 +22,7 @@ final class ReplicationStatistics {
     private final Duration patience;
     private final TrafficMeter received = new TrafficMeter();
     private final TrafficMeter sent = new TrafficMeter();
-    private final TreeMap<NodeId, FollowerStatistics> followers = new TreeMap<>();
+    private final Map<NodeId, FollowerStatistics> followers = new LinkedHashMap<>();
 
     /** @param patience a message unanswered for so long counts as failed */
     ReplicationStatistics(Clock clock, Duration patience) {
@@ -62,6 +63,7 @@ final class ReplicationStatistics {
     /** @param id maps nodes to their API ids */
     List<Follower> followers(Function<NodeId, String> id) {
         return followers.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
                 .map(follower -> follower.getValue().follower(id.apply(follower.getKey())))
                 .toList();
     }
