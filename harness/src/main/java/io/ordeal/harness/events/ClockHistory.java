@@ -87,11 +87,11 @@ public final class ClockHistory {
      * @return nanoseconds since the run began
      */
     long trueTime(String node, long monotonic) {
-        return rates.getOrDefault(node, List.of(Rate.BEGINNING)).stream()
-                .filter(rate -> rate.shown() <= monotonic)
-                .reduce((_, later) -> later)
-                .orElse(Rate.BEGINNING)
-                .trueTime(monotonic);
+        Rate latest = Rate.BEGINNING;
+        for (Rate rate : rates.getOrDefault(node, List.of())) {
+            latest = rate.shown() <= monotonic ? rate : latest;
+        }
+        return latest.trueTime(monotonic);
     }
 
     private void add(NemesisEvent event, long time) {

@@ -93,8 +93,7 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
         }
         SortedMap<String, String> names = names(byNode);
         byNode.replaceAll((_, events) -> events.stream()
-                .map(event -> named(event, names))
-                .map(event -> event.with("nanos", clocks.trueTime(event.node(), event.nanos() - began)))
+                .map(event -> placed(event, names, began, clocks))
                 .toList());
         return new ClusterEvents(byNode, unreadable, StateCounts.read(nodes));
     }
@@ -125,13 +124,12 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
         return names;
     }
 
-    private static NodeEvent named(NodeEvent event, SortedMap<String, String> names) {
-        if (names.isEmpty()) {
-            return event;
-        }
+    /** Returns an event with the names of nodes in place of their ids, and with its time in the history. */
+    private static NodeEvent placed(NodeEvent event, SortedMap<String, String> names, long began, ClockHistory clocks) {
         var fields = new TreeMap<>(event.fields());
         fields.replaceAll((_, value) -> value instanceof String id ? names.getOrDefault(id, id) : value);
-        return new NodeEvent(fields, event.isWhole());
+        fields.put("nanos", clocks.trueTime(names.getOrDefault(event.node(), event.node()), event.nanos() - began));
+        return new NodeEvent(fields, true);
     }
 
     /** Such as {@code role: from follower, to candidate}, with texts that stand around the fields if there are any. */

@@ -2,17 +2,12 @@ package io.ordeal.harness.run;
 
 import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.Fault;
-import io.ordeal.nemesis.topology.NodeName;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What the faults of a run mean for the times that its nodes measure. Each entry of the nemesis says that, for checkers that know no
@@ -34,17 +29,17 @@ final class ClockFacts {
             inForce.add(event);
         }
         var facts = new TreeMap<String, Object>();
-        inForce.stream()
-                .filter(ClockFacts::mayStartNodes)
-                .mapToLong(this::wallError)
-                .max()
-                .ifPresent(millis -> facts.put("started", millis));
-        IntSummaryStatistics rates = IntStream.concat(
-                        IntStream.of(ClockOffset.NONE.ratePercent()),
-                        skews(List.of()).mapToInt(ClockOffset::ratePercent))
-                .summaryStatistics();
-        if (rates.getMax() > rates.getMin()) {
-            facts.put("drift", (long) rates.getMax() - rates.getMin());
+        int slowest = ClockOffset.NONE.ratePercent();
+        int fastest = slowest;
+        for (NemesisEvent each : inForce) {
+            if (mayStartNodes(each)) {
+                facts.merge("started", wallError(each), (one, other) -> Math.max((long) one, (long) other));
+            }
+            slowest = Math.min(slowest, skew(each).ratePercent());
+            fastest = Math.max(fastest, skew(each).ratePercent());
+        }
+        if (fastest > slowest) {
+            facts.put("drift", (long) fastest - slowest);
         }
         if (inForce.isEmpty()) {
             facts.put("healed", true);
@@ -73,18 +68,16 @@ final class ClockFacts {
 
     /** Returns the greatest error, in milliseconds, of a wall clock with which a node may start. */
     private long wallError(NemesisEvent start) {
-        return skews(start.fault() instanceof Fault.OnNodes ? start.nodes() : List.of())
-                .mapToLong(offset -> Math.abs(offset.wallMillis()))
+        return inForce.stream()
+                .filter(event -> !(start.fault() instanceof Fault.OnNodes)
+                        || start.nodes().isEmpty()
+                        || !Collections.disjoint(start.nodes(), event.nodes()))
+                .mapToLong(event -> Math.abs(skew(event).wallMillis()))
                 .max()
                 .orElse(0);
     }
 
-    /** @param nodes those that matter; empty for all */
-    private Stream<ClockOffset> skews(Collection<NodeName> nodes) {
-        return inForce.stream()
-                .filter(event -> nodes.isEmpty() || !Collections.disjoint(nodes, event.nodes()))
-                .flatMap(event -> event.fault() instanceof Fault.SkewClocks(var _, var skew)
-                        ? Stream.of(skew.greatest())
-                        : Stream.empty());
+    private static ClockOffset skew(NemesisEvent event) {
+        return event.fault() instanceof Fault.SkewClocks(var _, var skew) ? skew.greatest() : ClockOffset.NONE;
     }
 }

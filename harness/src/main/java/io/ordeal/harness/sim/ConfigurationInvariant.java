@@ -6,6 +6,7 @@ import io.ordeal.server.raft.EntryId;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftLog;
 import io.ordeal.server.raft.RaftState;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class ConfigurationInvariant {
     /** Committed configurations by index. */
     private final TreeMap<Long, Configuration> decided = new TreeMap<>();
 
-    private final TreeMap<NodeName, InForce> inForce = new TreeMap<>();
+    private final Map<NodeName, InForce> inForce = new LinkedHashMap<>();
 
     /** The highest commit index since checks ended. */
     private long followed;
@@ -202,16 +203,16 @@ final class ConfigurationInvariant {
 
     /** Whether these nodes are a majority of the voters, and of the outgoing voters if there are any (thesis 4.3). */
     static boolean isMajority(Configuration configuration, Predicate<NodeId> agrees) {
-        for (List<NodeId> half : halves(configuration)) {
-            int agreeing = 0;
-            for (NodeId node : half) {
-                agreeing += agrees.test(node) ? 1 : 0;
-            }
-            if (2 * agreeing <= half.size()) {
-                return false;
-            }
+        return isMajority(configuration.voters(), agrees)
+                && (configuration.outgoing().isEmpty() || isMajority(configuration.outgoing(), agrees));
+    }
+
+    private static boolean isMajority(List<NodeId> half, Predicate<NodeId> agrees) {
+        int agreeing = 0;
+        for (int i = 0; i < half.size(); i++) {
+            agreeing += agrees.test(half.get(i)) ? 1 : 0;
         }
-        return true;
+        return 2 * agreeing > half.size();
     }
 
     private static List<List<NodeId>> halves(Configuration configuration) {

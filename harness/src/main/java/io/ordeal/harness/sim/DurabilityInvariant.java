@@ -1,12 +1,7 @@
 package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.server.format.Decoder;
-import io.ordeal.server.journal.Journal;
 import io.ordeal.server.journal.RecoveredLog;
-import io.ordeal.server.journal.SnapshotFiles;
-import io.ordeal.server.journal.SnapshotReader;
-import io.ordeal.server.ports.Disk;
 import io.ordeal.server.raft.EntryId;
 import io.ordeal.server.raft.HardState;
 import io.ordeal.server.raft.Message;
@@ -19,8 +14,9 @@ import io.ordeal.server.raft.RaftLog;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.RequestId;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Checks that the disk of a node has everything that others rely on: stored entries and votes that it has acknowledged, so
@@ -36,7 +32,7 @@ final class DurabilityInvariant {
     /** One in so many acknowledgements of entries is compared with the disk while that is writing: under load it always is. */
     private static final int ACKNOWLEDGEMENTS = 5;
 
-    private final TreeMap<NodeName, Promise> promises = new TreeMap<>();
+    private final Map<NodeName, Promise> promises = new LinkedHashMap<>();
 
     /** The last index for which all disks were read. */
     private long inspected;
@@ -136,7 +132,7 @@ final class DurabilityInvariant {
     /** Disks are damaged only while their nodes are down. */
     private static boolean holds(SimNode host, EntryId entry) {
         try {
-            RaftLog log = recover(host.disk().inspect()).log();
+            RaftLog log = host.disk().recover().log();
             return !host.disk().syncs() || log.base().index() >= entry.index() || log.contains(entry);
         } catch (IOException e) {
             return !host.isUp();
@@ -147,7 +143,7 @@ final class DurabilityInvariant {
     Optional<String> violation(NodeName node, SimDisk disk, Optional<RaftState> before) {
         Promise promise = promises.getOrDefault(node, Promise.NONE);
         try {
-            RecoveredLog recovered = recover(disk.inspect());
+            RecoveredLog recovered = disk.recover();
             RaftLog log = recovered.log();
             HardState hard = recovered.hard();
             boolean kept = hard.term() > promise.hard().term()
@@ -180,20 +176,5 @@ final class DurabilityInvariant {
             return Optional.of(
                     "durability: the log of " + node + " cannot be read after a power failure: " + e.getMessage());
         }
-    }
-
-    /** Recovers the state as a node does when it starts with this disk. */
-    static RecoveredLog recover(Disk disk) throws IOException {
-        SnapshotFiles snapshots = SnapshotFiles.open(disk, new AnySections(), _ -> {});
-        return Journal.recover(disk, snapshots.latest().last(), Long.MAX_VALUE, _ -> {});
-    }
-
-    /** Ignores the content of snapshots. */
-    private static final class AnySections implements SnapshotReader.SectionReader {
-        @Override
-        public void accept(int number, int version, Decoder payload) {}
-
-        @Override
-        public void end() {}
     }
 }

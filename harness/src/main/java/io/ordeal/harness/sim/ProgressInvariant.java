@@ -5,10 +5,10 @@ import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Role;
 import io.ordeal.server.raft.Snapshot;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What a node that runs without a pause must not leave undone, whether or not a client notices: a leader without a majority steps
@@ -37,7 +37,7 @@ final class ProgressInvariant {
     private final SimNetwork network;
     private final SimHosts hosts;
     private final SimSettings settings;
-    private final TreeMap<NodeName, Undone> nodes = new TreeMap<>();
+    private final Map<NodeName, Undone> nodes = new LinkedHashMap<>();
     private long next;
 
     /** Something that has to be done, as long as {@code what} stays the same. */
@@ -77,10 +77,15 @@ final class ProgressInvariant {
             return Optional.empty();
         }
         next = now + PERIOD;
-        return hosts.all().stream()
-                .filter(node -> node.isUp() && !node.isPaused())
-                .flatMap(node -> Stream.ofNullable(node.raft()).flatMap(raft -> violation(node, raft, now).stream()))
-                .findFirst();
+        for (SimNode node : hosts.all()) {
+            RaftState raft = node.raft();
+            Optional<String> violation =
+                    raft == null || node.isPaused() ? Optional.empty() : violation(node, raft, now);
+            if (violation.isPresent()) {
+                return violation;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns what one node has left undone for too long. */
@@ -116,7 +121,7 @@ final class ProgressInvariant {
         if (isLate(undone.snapshot, SNAPSHOT, now)) {
             return Optional.of(text("has not taken the snapshot that is due", undone.snapshot, now));
         }
-        int files = node.disk().files().names().size();
+        int files = node.disk().files().count();
         boolean areTooMany = files > mostFiles(raft);
         undone.fewest = areTooMany ? Math.min(undone.fewest, files) : Integer.MAX_VALUE;
         undone.files = duty(undone.files, areTooMany, undone.fewest, now);

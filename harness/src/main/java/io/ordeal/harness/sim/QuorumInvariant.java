@@ -8,6 +8,8 @@ import io.ordeal.server.raft.PendingReads.ConfirmationRound;
 import io.ordeal.server.raft.Progress;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Role;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
 final class QuorumInvariant {
 
     private final Consumer<String> report;
-    private final TreeMap<NodeId, RaftState> states = new TreeMap<>();
+    private final Map<NodeId, RaftState> states = new LinkedHashMap<>();
 
     /** Votes by term and voter. */
     private final TreeMap<Long, TreeMap<NodeId, NodeId>> votes = new TreeMap<>();

@@ -14,6 +14,7 @@ import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +31,11 @@ final class RaftInvariants {
     private record ProcessId(NodeName node, long start) {}
 
     private final TreeMap<Long, ProcessId> leaders = new TreeMap<>();
-    private final TreeMap<EntryId, Long> prefixes = new TreeMap<>();
+    private final Map<EntryId, Long> prefixes = new LinkedHashMap<>();
     private final List<EntryId> committed = new ArrayList<>();
     private final TreeMap<Long, Long> committedByTerm = new TreeMap<>();
-    private final TreeMap<Long, Long> digests = new TreeMap<>();
-    private final TreeMap<NodeName, Seen> seen = new TreeMap<>();
+    private final Map<Long, Long> digests = new LinkedHashMap<>();
+    private final Map<NodeName, Seen> seen = new LinkedHashMap<>();
     private final List<String> violations = new ArrayList<>();
     private final ConfigurationInvariant configurations = new ConfigurationInvariant(committed, this::report);
     private final QuorumInvariant decisions = new QuorumInvariant(this::report);

@@ -9,10 +9,8 @@ import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
 import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.events.RaftEvent.RoleName;
-import io.ordeal.server.node.Node;
 import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.NodeId;
-import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -77,14 +75,7 @@ final class SimAmbush {
     }
 
     private Optional<SimNode> leader() {
-        return hosts.all().stream()
-                .filter(node -> node.isUp() && leads(node))
-                .max(Comparator.comparingLong(
-                        node -> node.server().map(Node::raft).orElseThrow().term()));
-    }
-
-    private static boolean leads(SimNode node) {
-        return node.server().map(Node::raft).filter(RaftState::isLeader).isPresent();
+        return hosts.all().stream().filter(SimNode::leads).max(Comparator.comparingLong(SimNode::term));
     }
 
     FaultEvidence disarm() {
@@ -118,7 +109,7 @@ final class SimAmbush {
             case SNAPSHOT, CATCH_UP -> record.event() instanceof RaftEvent.SnapshotSending;
             case HANDOVER -> record.event() instanceof RaftEvent.HandingOver && !ambush.handingOver;
             case OLD_LEADER ->
-                leads(node)
+                node.leads()
                         && (ambush.leaders.untilCommit()
                                 ? record.event() instanceof RaftEvent.TermCommitted
                                 : record.event() instanceof RaftEvent.RoleChanged);

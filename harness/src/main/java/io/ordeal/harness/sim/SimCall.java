@@ -5,9 +5,9 @@ import io.ordeal.server.api.Reply;
 import io.ordeal.server.api.Response;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A client's call to a node. Collects a response that the node sends in parts. */
@@ -54,7 +54,7 @@ final class SimCall {
 
     /** Returns what a client sees of a response. */
     static Wire.Reply reply(Response response, byte[] body) {
-        var headers = new TreeMap<String, String>();
+        var headers = new LinkedHashMap<String, String>();
         response.headers().forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
         return new Wire.Reply.Answered(response.status(), headers, new String(body, StandardCharsets.UTF_8));
     }

@@ -6,8 +6,9 @@ import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.ClockSkew;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 
 /**
  * The clocks of a host, and its timers. They run whether there is a process or not. Skews of different kinds combine;
@@ -20,8 +21,7 @@ final class SimClock {
     private static final int TRUE_RATE = 100;
 
     private final Timeline timeline;
-    private final TreeMap<Long, ClockTimer> timers = new TreeMap<>();
-    private long created;
+    private final Set<ClockTimer> timers = new LinkedHashSet<>();
 
     /** True time of the latest change of rate. */
     private long since;
@@ -63,8 +63,8 @@ final class SimClock {
 
     /** Runs {@code action} when {@code delay} has passed on the monotonic clock, even if its rate changes. */
     void after(Duration delay, Runnable action) {
-        var fresh = new ClockTimer(created++, nanos() + delay.toNanos(), action);
-        timers.put(fresh.ticket, fresh);
+        var fresh = new ClockTimer(nanos() + delay.toNanos(), action);
+        timers.add(fresh);
         fresh.schedule();
     }
 
@@ -96,18 +96,17 @@ final class SimClock {
         wall += passed;
         since = timeline.nanos();
         percent = changed;
-        timers.values().forEach(ClockTimer::reschedule);
+        timers.forEach(ClockTimer::reschedule);
     }
 
     /** A timer on the monotonic clock. */
     private final class ClockTimer {
-        private final long ticket;
         private final long due;
         private final Runnable action;
         private Cancellable alarm = () -> {};
 
-        ClockTimer(long ticket, long due, Runnable action) {
-            this.ticket = ticket;
+        ClockTimer(long due, Runnable action) {
+
             this.due = due;
             this.action = action;
         }
@@ -123,7 +122,7 @@ final class SimClock {
         }
 
         private void fire() {
-            timers.remove(ticket);
+            timers.remove(this);
             action.run();
         }
     }

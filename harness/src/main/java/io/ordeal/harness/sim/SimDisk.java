@@ -1,6 +1,10 @@
 package io.ordeal.harness.sim;
 
+import io.ordeal.server.journal.Journal;
+import io.ordeal.server.journal.RecoveredLog;
+import io.ordeal.server.journal.SnapshotFiles;
 import io.ordeal.server.ports.Disk;
+import io.ordeal.server.raft.EntryId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -38,6 +42,11 @@ final class SimDisk {
 
     /** Notes since the last power failure. */
     private long notes;
+
+    /** The snapshots that {@link #recover} has read, and does not read again while they stay the same. */
+    private List<SimFiles.Version> snapshotsRead = List.of();
+
+    private EntryId lastInSnapshot = EntryId.NONE;
 
     /** @param syncs whether anything becomes durable */
     SimDisk(SplittableRandom random, boolean syncs) {
@@ -93,14 +102,21 @@ final class SimDisk {
         return new Opened(later, process);
     }
 
-    /** Opens the disk read-only, for checks. */
-    Disk inspect() {
-        return new Opened((_, _) -> {}, _ -> {}) {
+    /** Returns what a node would find if it started with this disk now, which stays as it is. */
+    RecoveredLog recover() throws IOException {
+        Disk disk = new Opened((_, _) -> {}, _ -> {}) {
             @Override
             public void commit(List<Write> writes, Completion completion) {
-                // A recovery that cuts a torn tail may ask for that; an inspection leaves the disk as it is.
+                // A recovery that cuts a torn tail may ask for that.
             }
         };
+        List<SimFiles.Version> snapshots = files.versions(".snap");
+        if (!snapshots.equals(snapshotsRead)) {
+            lastInSnapshot =
+                    SnapshotFiles.open(disk, (_, _, _) -> {}, _ -> {}).latest().last();
+            snapshotsRead = snapshots;
+        }
+        return Journal.recover(disk, lastInSnapshot, Long.MAX_VALUE, _ -> {});
     }
 
     /** Simulates a power failure. */

@@ -3,6 +3,7 @@ package io.ordeal.harness.sim;
 import io.ordeal.server.ports.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,24 @@ final class SimFiles {
 
     List<String> names() {
         return List.copyOf(files.keySet());
+    }
+
+    int count() {
+        return files.size();
+    }
+
+    /** A file at one time: equal only as long as its content is. */
+    record Version(String name, SimFile content, int size) {}
+
+    /** Returns the versions of the files whose names end in {@code suffix}. */
+    List<Version> versions(String suffix) {
+        var versions = new ArrayList<Version>();
+        files.forEach((name, content) -> {
+            if (name.endsWith(suffix)) {
+                versions.add(new Version(name, content, content.size()));
+            }
+        });
+        return versions;
     }
 
     Optional<byte[]> find(String file) {

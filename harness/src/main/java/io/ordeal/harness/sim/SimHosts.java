@@ -2,26 +2,36 @@ package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
+import io.ordeal.server.raft.Configuration;
 import io.ordeal.server.raft.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The hosts of a simulated cluster, by name and by the id of their server in Raft. */
 final class SimHosts {
 
     private final TreeMap<NodeName, SimNode> byName = new TreeMap<>();
-    private final TreeMap<NodeId, SimNode> byId = new TreeMap<>();
+    private final Map<NodeId, SimNode> byId = new LinkedHashMap<>();
     private final List<SimNode> lost = new ArrayList<>();
     private int newcomers;
+
+    /** The configuration for which {@link #members} holds; null after a change of the hosts. */
+    private @Nullable Configuration known;
+
+    private List<NodeName> members = List.of();
 
     void add(SimNode host) {
         byName.put(host.name(), host);
         byId.put(host.id(), host);
+        known = null;
     }
 
     /** Removes a host, if there is one, with its disk. */
@@ -31,6 +41,7 @@ final class SimHosts {
             host.kill();
             byId.remove(host.id());
             lost.add(host);
+            known = null;
         }
     }
 
@@ -46,6 +57,18 @@ final class SimHosts {
 
     Collection<SimNode> all() {
         return Collections.unmodifiableCollection(byName.values());
+    }
+
+    /** Returns the names of the hosts that are in a configuration, in order. */
+    List<NodeName> in(Configuration configuration) {
+        if (!configuration.equals(known)) {
+            known = configuration;
+            members = byName.values().stream()
+                    .filter(host -> configuration.contains(host.id()))
+                    .map(SimNode::name)
+                    .toList();
+        }
+        return members;
     }
 
     Optional<SimNode> find(NodeId id) {

@@ -9,9 +9,11 @@ import io.ordeal.nemesis.fault.PacketCounts.Fate;
 import io.ordeal.nemesis.fault.PacketCounts.Traffic;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.IntSupplier;
 
 /**
@@ -28,10 +30,10 @@ final class SimNetwork {
     private final SimSettings settings;
     private final SplittableRandom random;
     private final PacketCounts droppedPackets = new PacketCounts();
-    private final TreeMap<NodeName, SimImpairments> impaired = new TreeMap<>();
-    private final TreeMap<NodeName, TreeMap<NodeName, Connection>> connections = new TreeMap<>();
+    private final Map<NodeName, SimImpairments> impaired = new LinkedHashMap<>();
+    private final Map<NodeName, Map<NodeName, Connection>> connections = new LinkedHashMap<>();
     private final PacketCounts impairedPackets = new PacketCounts();
-    private final TreeMap<NodeName, Long> restarts = new TreeMap<>();
+    private final Map<NodeName, Long> restarts = new LinkedHashMap<>();
     private Grudge grudge = Grudge.NONE;
 
     /** Links that an ambush cuts, in addition to a partition. */
@@ -79,7 +81,7 @@ final class SimNetwork {
      */
     void send(NodeName from, NodeName to, IntSupplier bytes, Runnable arrive) {
         Connection connection = connections
-                .computeIfAbsent(from, _ -> new TreeMap<>())
+                .computeIfAbsent(from, _ -> new LinkedHashMap<>())
                 .computeIfAbsent(to, _ -> new Connection(from, to));
         if (connection.inFlight >= LONGEST_QUEUE) {
             throw new IllegalStateException(
@@ -218,6 +220,7 @@ final class SimNetwork {
         List<Connection> ended = connections.values().stream()
                 .flatMap(each -> each.values().stream())
                 .filter(each -> each.open && (each.from.equals(node) || each.to.equals(node)))
+                .sorted(Comparator.comparing((Connection each) -> each.from).thenComparing(each -> each.to))
                 .toList();
         ended.forEach(this::end);
         return ended.size();

@@ -121,6 +121,16 @@ final class SimNode {
         return running == null ? null : running.node.raft();
     }
 
+    /** Returns whether its server takes itself for the leader. */
+    boolean leads() {
+        return raft() instanceof RaftState raft && raft.isLeader();
+    }
+
+    /** Returns the term of its server; 0 while that is not running. */
+    long term() {
+        return raft() instanceof RaftState raft ? raft.term() : 0;
+    }
+
     /** Returns the number of processes that have run here, which identifies the current one. */
     long starts() {
         return starts;

@@ -118,7 +118,7 @@ final class SimRollback {
     /** Returns what the node would find if it started now; empty if it would refuse, which only a bug can cause. */
     private static Optional<RecoveredLog> recover(SimNode node) {
         try {
-            return Optional.of(DurabilityInvariant.recover(node.disk().inspect()));
+            return Optional.of(node.disk().recover());
         } catch (IOException e) {
             return Optional.empty();
         }

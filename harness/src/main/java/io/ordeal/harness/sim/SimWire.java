@@ -5,6 +5,7 @@ import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.server.api.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -49,8 +50,9 @@ final class SimWire implements Wire {
     }
 
     private static Request request(Call call) {
-        var headers = new TreeMap<>(call.headers());
+        SortedMap<String, String> headers = call.headers();
         if (!call.form().isEmpty()) {
+            headers = new TreeMap<>(headers);
             headers.putIfAbsent("content-type", "application/x-www-form-urlencoded");
         }
         return new Request(call.method(), call.target(), headers, call.form().getBytes(StandardCharsets.UTF_8));

@@ -13,26 +13,22 @@ import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
 import io.ordeal.server.node.MemberAttributes;
-import io.ordeal.server.node.Node;
 import io.ordeal.server.node.NodeSettings;
 import io.ordeal.server.raft.Configuration;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A cluster in one thread: the real server on simulated clocks, disks and a simulated network. The same seed gives the
@@ -175,13 +171,7 @@ public final class SimulatedCluster implements HttpCluster {
     /** Returns the members of the latest committed configuration. */
     @Override
     public List<NodeName> nodes() {
-        return configuration()
-                .map(configuration -> configuration.nodes().stream()
-                        .flatMap(id -> hosts.find(id).stream())
-                        .map(SimNode::name)
-                        .sorted()
-                        .toList())
-                .orElse(initialNodes);
+        return configuration().map(hosts::in).orElse(initialNodes);
     }
 
     /** Returns the latest committed configuration; empty before the first commit. */
@@ -247,26 +237,20 @@ public final class SimulatedCluster implements HttpCluster {
     }
 
     ClusterView view() {
-        List<NodeName> leaders = members()
-                .filter(node ->
-                        !node.isPaused() && raft(node).map(RaftState::isLeader).orElse(false))
-                .sorted(Comparator.comparingLong((SimNode node) ->
-                                raft(node).map(RaftState::term).orElse(0L))
-                        .reversed())
-                .map(SimNode::name)
-                .toList();
-        return new ClusterView(nodes(), leaders, named(node -> !node.isUp()), named(SimNode::isPaused));
-    }
-
-    private static Optional<RaftState> raft(SimNode node) {
-        return node.server().map(Node::raft);
-    }
-
-    private Stream<SimNode> members() {
-        return nodes().stream().map(hosts::named);
-    }
-
-    private SortedSet<NodeName> named(Predicate<SimNode> which) {
-        return members().filter(which).map(SimNode::name).collect(Collectors.toCollection(TreeSet::new));
+        var leaders = new ArrayList<SimNode>();
+        var down = new TreeSet<NodeName>();
+        var paused = new TreeSet<NodeName>();
+        for (NodeName name : nodes()) {
+            SimNode node = hosts.named(name);
+            if (!node.isUp()) {
+                down.add(name);
+            } else if (node.isPaused()) {
+                paused.add(name);
+            } else if (node.leads()) {
+                leaders.add(node);
+            }
+        }
+        leaders.sort(Comparator.comparingLong(SimNode::term).reversed());
+        return new ClusterView(nodes(), leaders.stream().map(SimNode::name).toList(), down, paused);
     }
 }
