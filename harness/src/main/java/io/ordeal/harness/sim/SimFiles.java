@@ -1,5 +1,8 @@
 package io.ordeal.harness.sim;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.ordeal.server.ports.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -15,7 +18,7 @@ import java.util.TreeMap;
 /** The files on a simulated disk. */
 final class SimFiles {
 
-    private final TreeMap<String, SimFile> files = new TreeMap<>();
+    private final Map<String, SimFile> files = new LinkedHashMap<>();
     private final SplittableRandom random;
 
     SimFiles(SplittableRandom random) {
@@ -23,7 +26,9 @@ final class SimFiles {
     }
 
     List<String> names() {
-        return List.copyOf(files.keySet());
+        var names = new ArrayList<>(files.keySet());
+Collections.sort(names);
+return names;
     }
 
     int count() {

@@ -1,5 +1,7 @@
 package io.ordeal.server.node;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import io.ordeal.server.keys.Command;
 import io.ordeal.server.keys.CommandCodec;
 import io.ordeal.server.node.StateMachine.Outcome;
@@ -29,8 +31,11 @@ final class PendingRequests {
 
     private final NodeId self;
     private final long boot;
-    private final TreeMap<Long, Write> writes = new TreeMap<>();
-    private final TreeMap<Long, Read> reads = new TreeMap<>();
+    
+/** By number, and in that order, as are the reads. */
+private final SequencedMap<Long, Write> writes = new LinkedHashMap<>();
+
+private final SequencedMap<Long, Read> reads = new LinkedHashMap<>();
     private List<Long> toPropose = new ArrayList<>();
     private List<Long> toQuery = new ArrayList<>();
     private long next = 1;
@@ -81,7 +86,7 @@ final class PendingRequests {
             Write write = writes.get(number);
             if (write != null) {
                 write.submitted(now);
-                proposals.add(new Proposal(requestId(number), writes.firstKey(), write.command));
+                proposals.add(new Proposal(requestId(number), firstPending(), write.command));
             }
         }
         toPropose = new ArrayList<>();
@@ -91,7 +96,7 @@ final class PendingRequests {
     /** Returns a proposal to remove what has expired by {@code moment}. It is not resubmitted: no client waits. */
     Proposal expiryProposal(long moment) {
         long number = next++;
-        long settled = writes.isEmpty() ? number : writes.firstKey();
+        long settled = writes.isEmpty() ? number : firstPending();
         return new Proposal(requestId(number), settled, CommandCodec.encode(new Command.Expire(moment)));
     }
 
@@ -233,7 +238,11 @@ final class PendingRequests {
         }
     }
 
-    private RequestId requestId(long number) {
+    private long firstPending() {
+return writes.keySet().iterator().next();
+}
+
+private RequestId requestId(long number) {
         return new RequestId(self, boot, number);
     }
 

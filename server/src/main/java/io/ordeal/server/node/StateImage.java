@@ -1,5 +1,7 @@
 package io.ordeal.server.node;
 
+import io.ordeal.server.keys.EventHistoryCodec;
+import java.io.ByteArrayOutputStream;
 import io.ordeal.server.auth.AuthCodec;
 import io.ordeal.server.auth.AuthState;
 import io.ordeal.server.format.Decoder;
@@ -10,7 +12,6 @@ import io.ordeal.server.journal.SnapshotWriter;
 import io.ordeal.server.journal.SnapshotWriter.Section;
 import io.ordeal.server.keys.EventHistory;
 import io.ordeal.server.keys.EventHistoryEncoder;
-import io.ordeal.server.keys.EventHistoryReader;
 import io.ordeal.server.keys.EventHistoryWriter;
 import io.ordeal.server.keys.KeySpace;
 import io.ordeal.server.keys.KeySpaceReader;
@@ -84,7 +85,8 @@ record StateImage(
     static final class Reader implements SnapshotReader.SectionReader {
 
         private final KeySpaceReader keys = new KeySpaceReader();
-        private final EventHistoryReader history = new EventHistoryReader();
+        private final ByteArrayOutputStream events = new ByteArrayOutputStream();
+private EventHistory history = EventHistory.empty();
         private Optional<Cluster> cluster = Optional.empty();
         private Optional<AuthState> auth = Optional.empty();
         private Optional<Sessions> sessions = Optional.empty();
@@ -101,7 +103,7 @@ record StateImage(
                 case CLUSTER -> cluster = Optional.of(new Cluster(payload.int64(), Membership.readFrom(payload)));
                 case SESSIONS -> sessions = Optional.of(Sessions.readFrom(payload));
                 case KEYS -> keys.read(payload);
-                case HISTORY -> history.read(payload);
+                case HISTORY -> events.writeBytes(payload.rest());
                 case AUTH -> auth = Optional.of(AuthCodec.decodeState(payload.rest()));
                 default -> throw new FormatException("unknown section " + number);
             }
@@ -119,10 +121,10 @@ record StateImage(
             if (digest != known.digest()) {
                 throw new FormatException("the content does not match its digest");
             }
-            long events = history.history().last();
-            if (events != keys.keys().index()) {
+            history = EventHistoryCodec.decode(events.toByteArray());
+if (history.last() != keys.keys().index()) {
                 throw new FormatException(
-                        "its keys are at index " + keys.keys().index() + ", but its events end at " + events);
+                        "its keys are at index " + keys.keys().index() + ", but its events end at " + history.last());
             }
         }
 
@@ -132,7 +134,7 @@ record StateImage(
                     last,
                     required(cluster, "cluster").membership(),
                     keys.keys(),
-                    history.history(),
+                    history,
                     required(auth, "users"),
                     required(sessions, "sessions"));
         }
