@@ -1,8 +1,6 @@
 package io.ordeal.harness.events;
 
 import io.ordeal.harness.run.NemesisEvent;
-import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.ClockSkew;
@@ -60,17 +58,9 @@ public final class ClockHistory {
 
     public static ClockHistory of(History history) {
         var clocks = new ClockHistory();
-        long end = 0;
-        for (Event entry : history.events()) {
-            end = entry.time();
-            if (entry instanceof Disturbance disturbance) {
-                NemesisEvent.of(disturbance)
-                        .filter(NemesisEvent::ended)
-                        .ifPresent(event -> clocks.add(event, entry.time()));
-            }
-        }
+        NemesisEvent.forEach(history.events(), clocks::add);
         for (String node : List.copyOf(clocks.wrong.keySet())) {
-            clocks.close(node, end, Optional.empty());
+            clocks.close(node, history.events().getLast().time(), Optional.empty());
         }
         return clocks;
     }
@@ -95,6 +85,9 @@ public final class ClockHistory {
     }
 
     private void add(NemesisEvent event, long time) {
+        if (!event.ended()) {
+            return;
+        }
         SortedMap<String, ClockOffset> seen = offsets(event);
         switch (event.fault()) {
             case Fault.SkewClocks(var _, ClockSkew skew) ->

@@ -2,7 +2,6 @@ package io.ordeal.harness.events;
 
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.NodeEffect;
@@ -95,11 +94,7 @@ public record FaultWindow(
     public static List<FaultWindow> in(List<Event> events) {
         var windows = new ArrayList<FaultWindow>();
         var healings = new ArrayList<Healing>();
-        for (Event event : events) {
-            if (event instanceof Disturbance entry) {
-                NemesisEvent.of(entry).ifPresent(seen -> add(windows, healings, seen, entry.time()));
-            }
-        }
+        NemesisEvent.forEach(events, (event, time) -> add(windows, healings, event, time));
         return List.copyOf(windows);
     }
 

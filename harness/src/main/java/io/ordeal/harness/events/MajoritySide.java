@@ -1,8 +1,6 @@
 package io.ordeal.harness.events;
 
 import io.ordeal.harness.run.NemesisEvent;
-import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
@@ -55,14 +53,9 @@ public record MajoritySide(
      */
     public static List<MajoritySide> in(History history, Collection<NodeName> members) {
         var timeline = new Timeline(new NodeFaults(members));
-        long end = 0;
-        for (Event event : history.events()) {
-            end = event.time();
-            if (event instanceof Disturbance entry) {
-                NemesisEvent.of(entry).ifPresent(seen -> timeline.add(seen, entry.time()));
-            }
-        }
-        timeline.close(end);
+        NemesisEvent.forEach(history.events(), timeline::add);
+        timeline.close(
+                history.events().isEmpty() ? 0 : history.events().getLast().time());
         return List.copyOf(timeline.sides);
     }
 

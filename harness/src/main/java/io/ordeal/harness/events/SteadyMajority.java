@@ -1,7 +1,6 @@
 package io.ordeal.harness.events;
 
 import io.ordeal.harness.run.NemesisEvent;
-import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
@@ -71,9 +70,12 @@ public final class SteadyMajority {
         for (int first = 0; reached < states.size(); first++) {
             State all = states.get(first);
             int next = first + 1;
-            while (next < states.size() && all.and(states.get(next)).majority().isPresent()) {
-                all = all.and(states.get(next));
-                next++;
+            for (; next < states.size(); next++) {
+                State longer = all.and(states.get(next));
+                if (longer.majority().isEmpty()) {
+                    break;
+                }
+                all = longer;
             }
             if (next > reached) {
                 reached = next;
@@ -93,14 +95,9 @@ public final class SteadyMajority {
         var faults = new NodeFaults(members);
         var states = new ArrayList<State>();
         states.add(new State(0, new TreeSet<>(members), faults.healthy(), Grudge.NONE));
-        history.events().forEach(event -> {
-            if (event instanceof Disturbance entry) {
-                NemesisEvent.of(entry).ifPresent(seen -> {
-                    faults.add(seen);
-                    states.add(new State(
-                            entry.time(), new TreeSet<>(faults.members()), faults.healthy(), faults.cutLinks()));
-                });
-            }
+        NemesisEvent.forEach(history.events(), (event, time) -> {
+            faults.add(event);
+            states.add(new State(time, new TreeSet<>(faults.members()), faults.healthy(), faults.cutLinks()));
         });
         return states;
     }

@@ -2,6 +2,7 @@ package io.ordeal.harness.run;
 
 import static java.util.stream.Collectors.toCollection;
 
+import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Plain;
 import io.ordeal.nemesis.fault.Fault;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +148,15 @@ public record NemesisEvent(
             plain.put(effect.node().value(), facts);
         });
         return plain;
+    }
+
+    /** Passes on the events among the entries of a history, each with its time. */
+    public static void forEach(List<Event> history, ObjLongConsumer<NemesisEvent> action) {
+        for (Event event : history) {
+            if (event instanceof Disturbance entry) {
+                of(entry).ifPresent(seen -> action.accept(seen, entry.time()));
+            }
+        }
     }
 
     /** Reads an entry of a history; empty if it is not about a fault that is known, such as the mark of a phase. */

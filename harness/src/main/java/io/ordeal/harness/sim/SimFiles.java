@@ -1,14 +1,14 @@
 package io.ordeal.harness.sim;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.ordeal.server.ports.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,8 +27,8 @@ final class SimFiles {
 
     List<String> names() {
         var names = new ArrayList<>(files.keySet());
-Collections.sort(names);
-return names;
+        Collections.sort(names);
+        return names;
     }
 
     int count() {

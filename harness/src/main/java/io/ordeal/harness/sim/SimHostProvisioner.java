@@ -9,11 +9,9 @@ import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.member.HostProvisioner;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.server.api.Request;
 import io.ordeal.server.api.Response;
 import io.ordeal.server.raft.Configuration;
 import io.ordeal.server.raft.NodeId;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,13 +64,12 @@ record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline tim
     }
 
     private Optional<Response> exchange(NodeName node, Call call, Duration timeout) {
-        var request = new Request(
-                call.method(), call.target(), call.headers(), call.form().getBytes(StandardCharsets.UTF_8));
+
         var replies = new ArrayList<Reply>();
         SimNode host = hosts.named(node);
         long begin = timeline.nanos();
         long clock = host.clock().nanos();
-        Runnable hangUp = host.call(request, replies::add);
+        Runnable hangUp = host.call(SimWire.request(call), replies::add);
         long end = begin + timeout.toNanos();
         Timeline.Cancellable alarm = timeline.schedule(timeout, () -> {});
         timeline.runUntil(() -> !replies.isEmpty() || timeline.nanos() >= end);

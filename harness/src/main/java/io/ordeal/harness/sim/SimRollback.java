@@ -6,7 +6,6 @@ import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.journal.RecoveredLog;
-import io.ordeal.server.node.Node;
 import io.ordeal.server.raft.EntryId;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Restarts nodes with older copies of their disks, one after the other. Raft relies on durable storage, so a node
@@ -205,7 +205,7 @@ final class SimRollback {
          */
         private boolean isDispensable(RecoveredLog last) {
             Collection<RaftState> others = hosts.all().stream()
-                    .flatMap(host -> host.server().map(Node::raft).stream())
+                    .flatMap(host -> Stream.ofNullable(host.raft()))
                     .toList();
             return !voters.isEmpty()
                     && voters.getFirst().contains(node.id())

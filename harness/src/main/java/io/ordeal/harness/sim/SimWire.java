@@ -49,7 +49,8 @@ final class SimWire implements Wire {
         return reads.map(invariant -> invariant.checked(node, request, answer)).orElse(answer);
     }
 
-    private static Request request(Call call) {
+    /** Returns a call as the server gets it. */
+    static Request request(Call call) {
         SortedMap<String, String> headers = call.headers();
         if (!call.form().isEmpty()) {
             headers = new TreeMap<>(headers);

@@ -5,6 +5,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +28,8 @@ record RunPhases(
         boolean failedFast) {
 
     static RunPhases of(History history) {
-        Optional<Event> mark = phase(history, TestRun.RECOVERY);
+        List<Event> marks = entries(history, TestRun.PHASE);
+        Optional<Event> mark = phase(marks, TestRun.RECOVERY);
         long begin = mark.map(Event::index).orElse(Long.MAX_VALUE);
         var parts = history.operations().stream()
                 .collect(Collectors.partitioningBy(op -> op.invocation().index() < begin));
@@ -35,20 +37,28 @@ record RunPhases(
                 parts.getOrDefault(true, List.of()),
                 parts.getOrDefault(false, List.of()),
                 mark.map(Event::time),
-                phase(history, TestRun.INTERRUPTED).isPresent(),
-                phase(history, TestRun.VIOLATION).isPresent());
+                phase(marks, TestRun.INTERRUPTED).isPresent(),
+                phase(marks, TestRun.VIOLATION).isPresent());
     }
 
-    private static Optional<Event> phase(History history, String name) {
-        return history.events().stream()
-                .filter(event -> event.f().equals(TestRun.PHASE) && name.equals(event.value()))
-                .findFirst();
+    private static List<Event> entries(History history, String f) {
+        var entries = new ArrayList<Event>();
+        for (Event event : history.events()) {
+            if (event instanceof Event.Disturbance entry && entry.f().equals(f)) {
+                entries.add(entry);
+            }
+        }
+        return entries;
+    }
+
+    private static Optional<Event> phase(List<Event> marks, String name) {
+        return marks.stream().filter(mark -> name.equals(mark.value())).findFirst();
     }
 
     /** Returns how long the harness itself was not scheduled from a time on. */
     static Duration lag(History history, long since) {
-        return history.events().stream()
-                .filter(event -> event.time() >= since && event.f().equals(TestRun.LAG))
+        return entries(history, TestRun.LAG).stream()
+                .filter(event -> event.time() >= since)
                 .flatMap(event -> event.value() instanceof Number millis ? Stream.of(millis) : Stream.empty())
                 .map(millis -> Duration.ofMillis(millis.longValue()))
                 .reduce(Duration.ZERO, Duration::plus);

@@ -115,11 +115,4 @@ public record NodeEvent(SortedMap<String, Object> fields, boolean isWhole) {
     public long number(String field) {
         return fields.get(field) instanceof Long number ? number : 0;
     }
-
-    /** Returns the same event with another value in a field. */
-    public NodeEvent with(String field, Object value) {
-        var changed = new TreeMap<>(fields);
-        changed.put(field, value);
-        return new NodeEvent(changed, isWhole);
-    }
 }

@@ -64,6 +64,9 @@ public record Grudge(SortedMap<NodeName, SortedSet<NodeName>> ignored) implement
 
     /** Returns a partition that cuts the links of both. */
     public Grudge plus(Grudge other) {
+        if (other.ignored.isEmpty()) {
+            return this;
+        }
         var all = new TreeMap<NodeName, SortedSet<NodeName>>();
         Stream.of(this, other)
                 .forEach(grudge -> grudge.ignored.forEach((node, senders) ->

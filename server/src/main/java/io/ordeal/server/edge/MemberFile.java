@@ -1,9 +1,9 @@
 package io.ordeal.server.edge;
 
-import io.ordeal.server.format.Checksum;
 import io.ordeal.server.format.Decoder;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.format.FormatException;
+import io.ordeal.server.format.RaftCodec;
 import io.ordeal.server.raft.NodeId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /**
  * The file in the data folder with the {@link MemberIdentity}: a magic number, a version, the fields in their order,
@@ -80,15 +80,11 @@ final class MemberFile {
         out.bool(identity.joinedCluster().isPresent());
         identity.joinedCluster().ifPresent(out::text);
         out.bool(identity.removed());
-        return out.int32(out.checksum()).toBytes();
+        return out.toCheckedBytes();
     }
 
     static MemberIdentity decode(byte[] bytes) throws FormatException {
-        int end = bytes.length - Integer.BYTES;
-        if (end < 0 || ByteBuffer.wrap(bytes).getInt(end) != Checksum.of(bytes, 0, end)) {
-            throw new FormatException("wrong checksum");
-        }
-        var in = new Decoder(ByteBuffer.wrap(bytes, 0, end));
+        var in = Decoder.checked(bytes);
         if (in.int64() != MAGIC) {
             throw new FormatException("not a member file");
         }
@@ -96,12 +92,10 @@ final class MemberFile {
         if (version != VERSION) {
             throw new FormatException("version " + version + "; this server reads version " + VERSION);
         }
-        NodeId id = node(in);
+        NodeId id = RaftCodec.nodeId(in);
         String token = in.text();
-        var members = new TreeMap<NodeId, String>();
-        for (InitialMember member : in.list(MIN_MEMBER_BYTES, each -> new InitialMember(node(each), each.text()))) {
-            members.put(member.node(), member.address());
-        }
+        SortedMap<NodeId, String> members = in.map(MIN_MEMBER_BYTES, RaftCodec::nodeId, Decoder::text);
+
         Optional<String> joined = in.bool() ? Optional.of(in.text()) : Optional.empty();
         var identity = new MemberIdentity(id, token, members, joined, in.bool());
         in.end();
@@ -109,15 +103,5 @@ final class MemberFile {
             throw new FormatException("it must have either initial members or a cluster id");
         }
         return identity;
-    }
-
-    private record InitialMember(NodeId node, String address) {}
-
-    private static NodeId node(Decoder in) throws FormatException {
-        String name = in.text();
-        if (name.isEmpty()) {
-            throw new FormatException("empty node name");
-        }
-        return new NodeId(name);
     }
 }

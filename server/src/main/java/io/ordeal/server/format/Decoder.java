@@ -5,6 +5,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads what an {@link Encoder} has written. Input is not trusted: no length makes it allocate more than is there. */
 public final class Decoder {
@@ -21,6 +23,15 @@ public final class Decoder {
     /** Reads the bytes between the buffer's position and limit. */
     public Decoder(ByteBuffer buffer) {
         this.buffer = buffer.slice();
+    }
+
+    /** Reads bytes that end in their checksum, if that is right. */
+    public static Decoder checked(byte[] bytes) throws FormatException {
+        int end = bytes.length - Integer.BYTES;
+        if (end < 0 || ByteBuffer.wrap(bytes).getInt(end) != Checksum.of(bytes, 0, end)) {
+            throw new FormatException("wrong checksum");
+        }
+        return new Decoder(ByteBuffer.wrap(bytes, 0, end));
     }
 
     /** Reads one item of a list. */
@@ -111,16 +122,36 @@ public final class Decoder {
 
     /** Reads a list that was written as its size and its items. */
     public <T> List<T> list(int minItemBytes, Item<T> item) throws FormatException {
-        int count = int32();
-        if (count < 0 || count > remaining() / minItemBytes) {
-            throw new FormatException(
-                    "list of " + Integer.toUnsignedString(count) + " items in " + remaining() + " bytes");
-        }
+        int count = count(minItemBytes);
         var items = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {
             items.add(item.from(this));
         }
         return List.copyOf(items);
+    }
+
+    /** Reads a map that was written as its size and its entries, in the order of their keys. */
+    public <K extends Comparable<K>, V> SortedMap<K, V> map(int minEntryBytes, Item<K> key, Item<V> value)
+            throws FormatException {
+        var map = new TreeMap<K, V>();
+        for (int left = count(minEntryBytes); left > 0; left--) {
+            K next = key.from(this);
+            if (!map.isEmpty() && map.lastKey().compareTo(next) >= 0) {
+                throw new FormatException(next + " is out of order, after " + map.lastKey());
+            }
+            map.put(next, value.from(this));
+        }
+        return map;
+    }
+
+    /** Reads the number of the items that follow. */
+    public int count(int minItemBytes) throws FormatException {
+        int count = int32();
+        if (count < 0 || count > remaining() / minItemBytes) {
+            throw new FormatException(
+                    "list of " + Integer.toUnsignedString(count) + " items in " + remaining() + " bytes");
+        }
+        return count;
     }
 
     private byte[] raw(int length) throws FormatException {

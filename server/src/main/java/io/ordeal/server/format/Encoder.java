@@ -58,6 +58,11 @@ public final class Encoder {
         return Arrays.copyOfRange(bytes, from, to);
     }
 
+    /** Appends the checksum, and returns all bytes, for {@link Decoder#checked}. */
+    public byte[] toCheckedBytes() {
+        return int32(checksum()).toBytes();
+    }
+
     /** The CRC-32C of the bytes so far. */
     public int checksum() {
         return Checksum.of(bytes, 0, size);

@@ -12,7 +12,7 @@ import io.ordeal.server.raft.RequestId;
 import io.ordeal.server.raft.Snapshot;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /** Encodes and decodes the Raft values that occur in the log and in messages. */
 public final class RaftCodec {
@@ -151,17 +151,8 @@ public final class RaftCodec {
         List<NodeId> voters = nodeIds(in);
         List<NodeId> outgoing = nodeIds(in);
         List<NodeId> learners = nodeIds(in);
-        List<Address> known = in.list(ADDRESS_BYTES, RaftCodec::address);
-        requireOrder(known.stream().map(Address::node).toList());
-        var addresses = new TreeMap<NodeId, String>();
-        known.forEach(address -> addresses.put(address.node(), address.address()));
+        SortedMap<NodeId, String> addresses = in.map(ADDRESS_BYTES, RaftCodec::nodeId, Decoder::text);
         return new Configuration(voters, outgoing, learners, addresses, nodeIds(in));
-    }
-
-    private record Address(NodeId node, String address) {}
-
-    private static Address address(Decoder in) throws FormatException {
-        return new Address(nodeId(in), in.text());
     }
 
     public static void change(Encoder out, MembershipChange change) {
@@ -193,16 +184,13 @@ public final class RaftCodec {
 
     private static List<NodeId> nodeIds(Decoder in) throws FormatException {
         List<NodeId> nodes = in.list(NODE_BYTES, RaftCodec::nodeId);
-        requireOrder(nodes);
-        return nodes;
-    }
 
-    private static void requireOrder(List<NodeId> nodes) throws FormatException {
         for (int i = 1; i < nodes.size(); i++) {
             if (nodes.get(i - 1).compareTo(nodes.get(i)) >= 0) {
                 throw new FormatException("nodes out of order: " + nodes);
             }
         }
+        return nodes;
     }
 
     private static void proposal(Encoder out, Proposal proposal) {
@@ -223,7 +211,7 @@ public final class RaftCodec {
         return new RequestId(nodeId(in), in.int64(), in.int64());
     }
 
-    private static NodeId nodeId(Decoder in) throws FormatException {
+    public static NodeId nodeId(Decoder in) throws FormatException {
         String name = in.text();
         if (name.isEmpty()) {
             throw new FormatException("empty node name");

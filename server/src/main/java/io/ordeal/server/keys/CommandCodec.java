@@ -1,6 +1,5 @@
 package io.ordeal.server.keys;
 
-import io.ordeal.server.format.Checksum;
 import io.ordeal.server.format.Decoder;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.format.FormatException;
@@ -14,7 +13,6 @@ import io.ordeal.server.keys.Command.Extent;
 import io.ordeal.server.keys.Command.Refresh;
 import io.ordeal.server.keys.Command.Set;
 import io.ordeal.server.keys.Command.Update;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,7 +67,7 @@ public final class CommandCodec {
             }
             case Expire(long now) -> head(out, EXPIRE, now);
         }
-        return out.int32(out.checksum()).toBytes();
+        return out.toCheckedBytes();
     }
 
     private static Encoder head(Encoder out, int kind, long time) {
@@ -96,11 +94,7 @@ public final class CommandCodec {
 
     /** @throws FormatException if {@code bytes} are not an undamaged result of {@link #encode} */
     public static Command decode(byte[] bytes) throws FormatException {
-        int end = bytes.length - Integer.BYTES;
-        if (end < 2 || ByteBuffer.wrap(bytes).getInt(end) != Checksum.of(bytes, 0, end)) {
-            throw new FormatException("command with a wrong checksum");
-        }
-        var in = new Decoder(ByteBuffer.wrap(bytes, 0, end));
+        var in = Decoder.checked(bytes);
         int version = in.int8();
         if (version != WITHOUT_TIME && version != WITH_TIME) {
             throw new FormatException(

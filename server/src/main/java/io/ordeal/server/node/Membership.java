@@ -127,23 +127,9 @@ record Membership(
     }
 
     static Membership readFrom(Decoder in) throws FormatException {
-        Configuration founding = RaftCodec.configuration(in);
-        Configuration current = RaftCodec.configuration(in);
-        var published = new TreeMap<NodeId, MemberAttributes>();
-        for (PublishAttributes publish : in.list(PUBLISHED_BYTES, Membership::published)) {
-            if (!published.isEmpty() && published.lastKey().compareTo(publish.node()) >= 0) {
-                throw new FormatException("members out of order at " + publish.node());
-            }
-            published.put(publish.node(), publish.attributes());
-        }
-        return new Membership(founding, current, published);
-    }
-
-    private static PublishAttributes published(Decoder in) throws FormatException {
-        String node = in.text();
-        if (node.isEmpty()) {
-            throw new FormatException("a member without a name");
-        }
-        return new PublishAttributes(new NodeId(node), MemberAttributes.readFrom(in));
+        return new Membership(
+                RaftCodec.configuration(in),
+                RaftCodec.configuration(in),
+                in.map(PUBLISHED_BYTES, RaftCodec::nodeId, MemberAttributes::readFrom));
     }
 }

@@ -1,7 +1,5 @@
 package io.ordeal.server.node;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import io.ordeal.server.keys.Command;
 import io.ordeal.server.keys.CommandCodec;
 import io.ordeal.server.node.StateMachine.Outcome;
@@ -11,11 +9,12 @@ import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.RequestId;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -31,11 +30,11 @@ final class PendingRequests {
 
     private final NodeId self;
     private final long boot;
-    
-/** By number, and in that order, as are the reads. */
-private final SequencedMap<Long, Write> writes = new LinkedHashMap<>();
 
-private final SequencedMap<Long, Read> reads = new LinkedHashMap<>();
+    /** By number, and in that order, as are the reads. */
+    private final SequencedMap<Long, Write> writes = new LinkedHashMap<>();
+
+    private final SequencedMap<Long, Read> reads = new LinkedHashMap<>();
     private List<Long> toPropose = new ArrayList<>();
     private List<Long> toQuery = new ArrayList<>();
     private long next = 1;
@@ -239,10 +238,10 @@ private final SequencedMap<Long, Read> reads = new LinkedHashMap<>();
     }
 
     private long firstPending() {
-return writes.keySet().iterator().next();
-}
+        return writes.keySet().iterator().next();
+    }
 
-private RequestId requestId(long number) {
+    private RequestId requestId(long number) {
         return new RequestId(self, boot, number);
     }
 

@@ -3,6 +3,7 @@ package io.ordeal.server.node;
 import io.ordeal.server.format.Decoder;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.format.FormatException;
+import io.ordeal.server.format.RaftCodec;
 import io.ordeal.server.raft.NodeId;
 
 /** The command by which a member publishes its attributes. Its first byte differs from that of all other commands. */
@@ -27,11 +28,8 @@ record PublishAttributes(NodeId node, MemberAttributes attributes) {
         if (in.int8() != COMMAND) {
             throw new FormatException("not a command that publishes attributes");
         }
-        String node = in.text();
-        if (node.isEmpty()) {
-            throw new FormatException("a node without a name");
-        }
-        var publish = new PublishAttributes(new NodeId(node), MemberAttributes.readFrom(in));
+
+        var publish = new PublishAttributes(RaftCodec.nodeId(in), MemberAttributes.readFrom(in));
         in.end();
         return publish;
     }

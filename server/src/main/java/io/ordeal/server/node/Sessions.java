@@ -3,10 +3,11 @@ package io.ordeal.server.node;
 import io.ordeal.server.format.Decoder;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.format.FormatException;
+import io.ordeal.server.format.RaftCodec;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.RequestId;
-import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -47,13 +48,16 @@ final class Sessions {
 
     /** Returns a digest: equal for equal sessions, most probably different for others. */
     long digest() {
-        long[] digest = {1};
-        sessions.forEach((node, session) -> {
-            digest[0] = 31 * (31 * digest[0] + node.value().hashCode()) + session.boot;
-            digest[0] = 31 * digest[0] + session.settled;
-            session.applied.forEach(number -> digest[0] = 31 * digest[0] + number);
-        });
-        return digest[0];
+        long digest = 1;
+        for (Map.Entry<NodeId, Session> each : sessions.entrySet()) {
+            Session session = each.getValue();
+            digest = 31 * (31 * digest + each.getKey().value().hashCode()) + session.boot;
+            digest = 31 * digest + session.settled;
+            for (long number : session.applied) {
+                digest = 31 * digest + number;
+            }
+        }
+        return digest;
     }
 
     void writeTo(Encoder out) {
@@ -66,21 +70,15 @@ final class Sessions {
 
     static Sessions readFrom(Decoder in) throws FormatException {
         var read = new Sessions();
-        List<Named> all = in.list(SESSION_BYTES, Sessions::session);
-        all.forEach(named -> read.sessions.put(named.node(), named.session()));
+        read.sessions.putAll(in.map(SESSION_BYTES, RaftCodec::nodeId, Sessions::session));
         return read;
     }
 
-    private record Named(NodeId node, Session session) {}
+    private static Session session(Decoder in) throws FormatException {
 
-    private static Named session(Decoder in) throws FormatException {
-        String node = in.text();
-        if (node.isEmpty()) {
-            throw new FormatException("a session of a node without a name");
-        }
         var session = new Session(in.int64(), in.int64());
         session.applied.addAll(in.list(Long.BYTES, Decoder::int64));
-        return new Named(new NodeId(node), session);
+        return session;
     }
 
     /** The requests of one boot of one node. */

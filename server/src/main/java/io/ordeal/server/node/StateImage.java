@@ -1,7 +1,5 @@
 package io.ordeal.server.node;
 
-import io.ordeal.server.keys.EventHistoryCodec;
-import java.io.ByteArrayOutputStream;
 import io.ordeal.server.auth.AuthCodec;
 import io.ordeal.server.auth.AuthState;
 import io.ordeal.server.format.Decoder;
@@ -11,6 +9,7 @@ import io.ordeal.server.journal.SnapshotReader;
 import io.ordeal.server.journal.SnapshotWriter;
 import io.ordeal.server.journal.SnapshotWriter.Section;
 import io.ordeal.server.keys.EventHistory;
+import io.ordeal.server.keys.EventHistoryCodec;
 import io.ordeal.server.keys.EventHistoryEncoder;
 import io.ordeal.server.keys.EventHistoryWriter;
 import io.ordeal.server.keys.KeySpace;
@@ -18,6 +17,7 @@ import io.ordeal.server.keys.KeySpaceReader;
 import io.ordeal.server.keys.KeySpaceWriter;
 import io.ordeal.server.raft.Configuration;
 import io.ordeal.server.raft.EntryId;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,7 +86,7 @@ record StateImage(
 
         private final KeySpaceReader keys = new KeySpaceReader();
         private final ByteArrayOutputStream events = new ByteArrayOutputStream();
-private EventHistory history = EventHistory.empty();
+        private EventHistory history = EventHistory.empty();
         private Optional<Cluster> cluster = Optional.empty();
         private Optional<AuthState> auth = Optional.empty();
         private Optional<Sessions> sessions = Optional.empty();
@@ -122,7 +122,7 @@ private EventHistory history = EventHistory.empty();
                 throw new FormatException("the content does not match its digest");
             }
             history = EventHistoryCodec.decode(events.toByteArray());
-if (history.last() != keys.keys().index()) {
+            if (history.last() != keys.keys().index()) {
                 throw new FormatException(
                         "its keys are at index " + keys.keys().index() + ", but its events end at " + history.last());
             }

@@ -3,10 +3,11 @@ package io.ordeal.server.peer;
 import io.ordeal.server.format.Decoder;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.format.FormatException;
+import io.ordeal.server.format.RaftCodec;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.NodeId;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -42,8 +43,6 @@ sealed interface PeerFrame {
 
         /** Smallest encoded size of a member. */
         private static final int MEMBER_BYTES = 7;
-
-        private record Member(NodeId node, String address, boolean votes, boolean started) {}
     }
 
     /** The sender of the hello was removed from the cluster, for ever. */
@@ -145,26 +144,20 @@ sealed interface PeerFrame {
     private static ClusterDescription census(Decoder in) throws FormatException {
         String cluster = in.text();
         var members = new TreeMap<NodeId, String>();
-        List<DescriptionReply.Member> all = in.list(DescriptionReply.MEMBER_BYTES, PeerFrame::member);
-        all.forEach(member -> members.put(member.node(), member.address()));
-        List<NodeId> voters = all.stream()
-                .filter(DescriptionReply.Member::votes)
-                .map(DescriptionReply.Member::node)
-                .toList();
-        List<NodeId> started = all.stream()
-                .filter(DescriptionReply.Member::started)
-                .map(DescriptionReply.Member::node)
-                .toList();
+        var voters = new ArrayList<NodeId>();
+        var started = new ArrayList<NodeId>();
+        for (int left = in.count(DescriptionReply.MEMBER_BYTES); left > 0; left--) {
+            NodeId node = RaftCodec.nodeId(in);
+            members.put(node, in.text());
+            if (in.bool()) {
+                voters.add(node);
+            }
+            if (in.bool()) {
+                started.add(node);
+            }
+        }
         Optional<String> token = in.remaining() > 0 ? Optional.of(in.text()) : Optional.empty();
         return new ClusterDescription(cluster, token, members, voters, started);
-    }
-
-    private static DescriptionReply.Member member(Decoder in) throws FormatException {
-        String name = in.text();
-        if (name.isEmpty()) {
-            throw new FormatException("a member without a name");
-        }
-        return new DescriptionReply.Member(new NodeId(name), in.text(), in.bool(), in.bool());
     }
 
     /** The first byte of each type of frame. */
