@@ -123,12 +123,14 @@ final class SimNode {
 
     /** Returns whether its server takes itself for the leader. */
     boolean leads() {
-        return raft() instanceof RaftState raft && raft.isLeader();
+        RaftState raft = raft();
+        return raft != null && raft.isLeader();
     }
 
     /** Returns the term of its server; 0 while that is not running. */
     long term() {
-        return raft() instanceof RaftState raft ? raft.term() : 0;
+        RaftState raft = raft();
+        return raft == null ? 0 : raft.term();
     }
 
     /** Returns the number of processes that have run here, which identifies the current one. */

@@ -1,5 +1,6 @@
 package io.ordeal.harness.run;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.plan.TestPlan;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +43,7 @@ class NemesisEventTest {
         return entries;
     }
 
-    private static NemesisEvent read(Object value) {
+    private static NemesisEvent read(@Nullable Object value) {
         return NemesisEvent.of(new Disturbance(0, 0, "x", value)).orElseThrow();
     }
 
@@ -51,7 +53,7 @@ class NemesisEventTest {
         assertThat(entries(seed)).isNotEmpty().allSatisfy(entry -> {
             NemesisEvent kept = NemesisEvent.of(entry).orElseThrow();
             assertThat(read(entry.value())).isSameAs(kept);
-            assertThat(read(new LinkedHashMap<>((Map<?, ?>) entry.value())))
+            assertThat(read(new LinkedHashMap<>((Map<?, ?>) requireNonNull(entry.value()))))
                     .isNotSameAs(kept)
                     .isEqualTo(kept);
         });

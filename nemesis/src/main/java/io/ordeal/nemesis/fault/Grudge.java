@@ -78,7 +78,8 @@ public record Grudge(SortedMap<NodeName, SortedSet<NodeName>> ignored) implement
     @SuppressWarnings("ReferenceEquality")
     public boolean cuts(NodeName from, NodeName to) {
         // A simulation asks this several times for each message, mostly of a whole network.
-        return this != NONE && ignored.get(to) instanceof SortedSet<NodeName> senders && senders.contains(from);
+        SortedSet<NodeName> senders = this == NONE ? null : ignored.get(to);
+        return senders != null && senders.contains(from);
     }
 
     /** Returns the number of links that are cut, each direction on its own. */

@@ -137,7 +137,7 @@ public final class Decoder {
         for (int left = count(minEntryBytes); left > 0; left--) {
             K next = key.from(this);
             if (!map.isEmpty() && map.lastKey().compareTo(next) >= 0) {
-                throw new FormatException(next + " is out of order, after " + map.lastKey());
+                throw new FormatException("entries out of order at " + next);
             }
             map.put(next, value.from(this));
         }
