@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Nodes that are processes of a simulation. They are used by a program in the same simulation: the test. */
 public final class ProgramNodes {
@@ -28,6 +29,9 @@ public final class ProgramNodes {
 
     /** Characters of a node's output that a message shows. */
     private static final int OUTPUT_SHOWN = 3000;
+
+    /** The frames of a stack trace after its first ones, which would push the exception out of a message. */
+    private static final Pattern DEEP_FRAMES = Pattern.compile("((?:\tat .*\n){3})(?:\tat .*\n){2,}+");
 
     private final ProgramSimulation simulation = ProgramSimulation.current();
     private final SortedMap<NodeName, Program> programs;
@@ -65,7 +69,8 @@ public final class ProgramNodes {
         for (int port : program(node).ports()) {
             while (!simulation.network().accepts(node.value(), port)) {
                 if (process(node).isOver() || simulation.now() > latest) {
-                    String output = simulation.output(node.value());
+                    String output =
+                            DEEP_FRAMES.matcher(simulation.output(node.value())).replaceAll("$1\t...\n");
                     throw new IllegalStateException("%s %s without accepting clients on port %s; it has printed:\n%s"
                             .formatted(
                                     node,

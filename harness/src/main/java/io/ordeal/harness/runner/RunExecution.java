@@ -18,6 +18,7 @@ import io.ordeal.harness.sim.SimulatedCluster.Traced;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.RunAnalysis;
 import io.ordeal.harness.verdict.RunResults;
+import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.verdict.WhiteBoxFindings;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.harness.workload.Workloads;
@@ -59,6 +60,8 @@ public final class RunExecution {
     private RunFiles.Writing atFirstEvent = () -> {};
     private List<String> violations = List.of();
     private long nodeNanos;
+    /** Whether simulated programs run a second time if they fail, which shows whether that repeats. */
+    private boolean repeatsFailure;
 
     /** Whether the run is complete, or has violated something for certain. */
     private boolean conclusive;
@@ -106,7 +109,10 @@ public final class RunExecution {
             throws IOException {
         TestPlan plan = given.ranOn(Clusters.image(given, options, listener::onProgress));
         RunFolder folder = RunFolder.create(store, plan, Instant.now());
-        return new RunExecution(plan, SupportedFaults.isDrawn(given), options, Optional.empty(), folder, listener);
+        var execution =
+                new RunExecution(plan, SupportedFaults.isDrawn(given), options, Optional.empty(), folder, listener);
+        execution.repeatsFailure = true;
+        return execution;
     }
 
     /** Prepares a run with exactly the schedule of its plan, in a folder that the caller chooses and may discard. */
@@ -153,15 +159,19 @@ public final class RunExecution {
 
     private CompletedRun perform(BooleanSupplier interrupt, int threads) throws IOException {
         Workload workload = workloads.get();
-        run(workload, interrupt);
-        History history = pairing.history();
-        ClusterEvents nodeEvents = ClusterEvents.read(folder().nodes(), nodeNanos, ClockHistory.of(history));
-        return completed(RunAnalysis.analyze(
-                plan,
-                workload,
-                history,
-                new WhiteBoxFindings(violations, nodeEvents),
-                Limits.standard().withThreads(threads)));
+        try (var programs = new ProgramRun(plan, interrupt)) {
+            run(workload, programs, interrupt);
+            History history = pairing.history();
+            ClusterEvents nodeEvents = ClusterEvents.read(folder().nodes(), nodeNanos, ClockHistory.of(history));
+            RunResults results = RunAnalysis.analyze(
+                    plan,
+                    workload,
+                    history,
+                    new WhiteBoxFindings(violations, nodeEvents),
+                    Limits.standard().withThreads(threads));
+            boolean repeats = repeatsFailure && results.verdict() == Verdict.INVALID;
+            return completed(repeats ? programs.repeat().map(results::with).orElse(results) : results);
+        }
     }
 
     /**
@@ -184,15 +194,17 @@ public final class RunExecution {
     }
 
     /** Runs the plan and writes the history, which is not judged here. */
-    void record(BooleanSupplier interrupt) {
-        run(workloads.get(), interrupt);
+    void record(BooleanSupplier interrupt) throws IOException {
+        try (var programs = new ProgramRun(plan, interrupt)) {
+            run(workloads.get(), programs, interrupt);
+        }
     }
 
-    private void run(Workload workload, BooleanSupplier interrupt) {
+    private void run(Workload workload, ProgramRun programs, BooleanSupplier interrupt) throws IOException {
         files.open();
         if (ProgramRun.isNeededFor(plan)) {
             try (files) {
-                ProgramRun.perform(plan, traced, folder().nodes(), interrupt, new Recording());
+                programs.perform(traced, folder().nodes(), new Recording());
             }
             return;
         }

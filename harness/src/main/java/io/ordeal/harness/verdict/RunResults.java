@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The findings on a run, and the history and the events of nodes that they rest on. Thread-safe. */
@@ -36,6 +37,15 @@ public final class RunResults {
         this.phases = RunPhases.of(history);
         this.findings = List.copyOf(findings);
         this.recovery = recovery;
+    }
+
+    /** Returns the same results with another finding. */
+    public RunResults with(Finding other) {
+        return new RunResults(
+                history,
+                nodeEvents,
+                Stream.concat(findings.stream(), Stream.of(other)).toList(),
+                recovery);
     }
 
     public History history() {

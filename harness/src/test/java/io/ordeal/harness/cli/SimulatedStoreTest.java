@@ -2,9 +2,12 @@ package io.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.DataInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.h2.Driver;
@@ -46,9 +49,32 @@ class SimulatedStoreTest {
     void staleReadIsFoundAndRepeats() throws IOException {
         CommandResult ended = test(careless(), "--faults", "partition,pause");
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains("The answer came from n");
+        assertThat(ended.out())
+                .containsPattern("linearizable +INVALID")
+                .contains("The answer came from n")
+                .doesNotContain("does not repeat");
         CommandResult again = CommandResult.ordeal("replay", store() + "/latest", "--store", store());
         assertThat(again.out()).contains("same history, byte for byte");
+    }
+
+    /** Takes a time from the machine's own source of randomness, which no simulation controls. */
+    public static final class Erratic {
+        public static void main(String[] arguments) throws Exception {
+            try (var random = new FileInputStream("/dev/urandom")) {
+                Thread.sleep(Duration.ofNanos(1_000_000 + 1_000 * new DataInputStream(random).readUnsignedShort()));
+            }
+            CarelessStore.main(arguments);
+        }
+    }
+
+    @Test
+    void failureThatDoesNotRepeatSaysSo() throws IOException {
+        CommandResult ended = test(
+                careless().replace(CarelessStore.class.getName(), Erratic.class.getName()),
+                "--faults",
+                "partition,pause");
+        assertThat(ended.code()).as("%s", ended).isEqualTo(1);
+        assertThat(ended.out()).contains("this run does not repeat from its seed", "The first difference is decision");
     }
 
     @Test
@@ -100,6 +126,25 @@ class SimulatedStoreTest {
                 store());
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
         assertThat(ended.out()).contains("write skew (G2-item)");
+    }
+
+    /** Fails deep in its own code. */
+    public static final class Failing {
+        public static void main(String[] arguments) {
+            descend(200);
+        }
+
+        private static void descend(int depth) {
+            if (depth > 0) {
+                descend(depth - 1);
+            }
+            throw new IllegalStateException("no such setting");
+        }
+    }
+
+    @Test
+    void longStackTraceDoesNotHideWhyProgramEnded() throws IOException {
+        assertThat(test("main: " + Failing.class.getName()).err()).contains("IllegalStateException: no such setting");
     }
 
     @Test
