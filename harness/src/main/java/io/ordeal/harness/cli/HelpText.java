@@ -30,7 +30,7 @@ final class HelpText {
             group("Cluster and load", "cluster nodes keys concurrency rate density op-timeout swarm"),
             group("What is promised", "checker model consistency assume independent initial nil-reads"),
             group("Limits", "time-limit recovery-limit availability fail-fast for max-failures memory algorithm"),
-            group("Many runs", "seed seeds runs stop-after repeat shard control outside-only"),
+            group("Many runs", "seed seeds runs stop-after repeat shard control outside-only whole-server"),
             group("Files", "join allow-truncated minimal report json page name previous store list"),
             group(
                     "Member",

@@ -5,22 +5,30 @@ import static java.util.stream.Collectors.joining;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.jvm.jdk.PatchedJdk;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
  * The server of this project as a store like any other in Java: with its HTTP server, its links between nodes and its files, which the simulation of its core leaves
  * out.
  */
-final class WholeServer {
+public final class WholeServer {
 
     private static final String NAME = "whole-server.yaml";
 
     private WholeServer() {}
 
-    /** Lets a plan test it, from the classes of this process. */
-    static TestPlan.Builder in(TestPlan.Builder plan) {
-        String classPath = Stream.of(PatchedJdk.classPath().split(File.pathSeparator))
-                .filter(entry -> !entry.isEmpty())
+    /**
+     * Lets a plan test it, from the classes of this process.
+     *
+     * @param jars with classes that take the place of these
+     */
+    public static TestPlan.Builder in(TestPlan.Builder plan, Path... jars) {
+        String classPath = Stream.concat(
+                        Stream.of(jars).map(jar -> jar.toAbsolutePath().toString()),
+                        Stream.of(PatchedJdk.classPath().split(File.pathSeparator)))
+                .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
                 .map("\"%s\""::formatted)
                 .collect(joining(", "));
         return plan.system(NAME, """

@@ -15,6 +15,7 @@ import io.ordeal.harness.swarm.Swarm;
 import io.ordeal.harness.swarm.Swarm.Setting;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.workload.Workloads;
+import io.ordeal.lab.bench.WholeServer;
 import io.ordeal.lab.bugs.SeededBug;
 import io.ordeal.lab.bugs.SeededBugs;
 import io.ordeal.lab.scoreboard.Scoreboard;
@@ -89,6 +90,12 @@ final class ScoreboardCommand extends Subcommand {
     private boolean outsideOnly;
 
     @Option(
+            names = "--whole-server",
+            description =
+                    "Simulate the server from its jar, like any Java program: with its HTTP server and its links between nodes")
+    private boolean wholeServer;
+
+    @Option(
             names = "--workload",
             paramLabel = "LIST",
             converter = WorkloadConverter.class,
@@ -107,8 +114,9 @@ final class ScoreboardCommand extends Subcommand {
             names = "--time-limit",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Time for operations under faults, in each run (default "
-                    + TestPlan.DEFAULT_TIME_LIMIT_SECONDS + "s; in containers " + SECONDS_IN_CONTAINERS + "s)")
+            description =
+                    "Time for operations under faults, in each run (default " + TestPlan.DEFAULT_TIME_LIMIT_SECONDS
+                            + "s; in containers and for the whole server " + SECONDS_IN_CONTAINERS + "s)")
     private Optional<Duration> timeLimit = Optional.empty();
 
     @Option(
@@ -169,6 +177,9 @@ final class ScoreboardCommand extends Subcommand {
                             "%s%n    %s%n    known from: %s".formatted(bug.name(), bug.description(), bug.source())));
             return 0;
         }
+        if (wholeServer && cluster == ClusterKind.DOCKER) {
+            throw new CommandException("--whole-server: is a simulation; leave out --cluster docker");
+        }
         RunSeries.require(plan(seed));
         var terminal = Terminal.standard(err());
         Path folder = store.isPresent() ? store.get() : Files.createTempDirectory("ordeal-scoreboard-");
@@ -193,6 +204,9 @@ final class ScoreboardCommand extends Subcommand {
     }
 
     private View view() {
+        if (wholeServer) {
+            return View.WHOLE_SERVER;
+        }
         if (cluster == ClusterKind.DOCKER) {
             return View.CONTAINERS;
         }
@@ -210,6 +224,14 @@ final class ScoreboardCommand extends Subcommand {
         boolean varied = workload.equals(Workloads.ALL_NAMES);
         TestPlan.Builder settings =
                 TestPlan.builder().cluster(cluster).workload(workload).faults("none");
+        if (wholeServer) {
+            WholeServer.in(settings)
+                    .nodes(NODES_IN_CONTAINERS)
+                    .timeLimit(timeLimit.orElse(Duration.ofSeconds(SECONDS_IN_CONTAINERS)));
+            TestPlan whole = settings.build();
+            return (varied ? Swarm.ALL.keeping(List.of(Setting.NODES)) : Swarm.NONE)
+                    .plan(whole, SupportedFaults.of(whole, faults, _ -> {}), runSeed);
+        }
         if (cluster == ClusterKind.SIM) {
             settings.timeLimit(timeLimit.orElse(Duration.ofSeconds(TestPlan.DEFAULT_TIME_LIMIT_SECONDS)));
             return (varied ? Swarm.ALL : Swarm.NONE).plan(settings.build(), packages, runSeed);

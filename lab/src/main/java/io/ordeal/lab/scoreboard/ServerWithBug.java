@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
- * The jar of a server that has a bug, for containers. Its classes are changed before it starts, which takes a fraction of the
+ * The jar of a server that has a bug, for containers and simulated programs. Its classes are changed before it starts, which takes a fraction of the
  * time that an agent in each server takes.
  */
 final class ServerWithBug {

@@ -10,6 +10,9 @@ public enum View {
     /** Clients and event logs of a simulated cluster. */
     @JsonProperty("outside")
     OUTSIDE("outside only"),
+    /** Clients of the whole server, which runs from its jar in a simulation of Java programs. */
+    @JsonProperty("whole")
+    WHOLE_SERVER("whole server"),
     /** Clients and event logs of containers. */
     @JsonProperty("docker")
     CONTAINERS("containers");

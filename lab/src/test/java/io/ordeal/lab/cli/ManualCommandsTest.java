@@ -42,7 +42,7 @@ class ManualCommandsTest {
     private static final Map<String, String> ONLY_PARSED = Map.of(
             "ordeal bench ", "takes minutes",
             "ordeal found-again", "needs Maven, a Docker engine and minutes",
-            "ordeal scoreboard --(outside-only|json|cluster docker)", "takes minutes",
+            "ordeal scoreboard --(outside-only|json|whole-server|cluster docker)", "takes minutes",
             "ordeal test --system ", "needs a Docker engine and images",
             "ordeal doctor", "its exit code is about this machine",
             "ordeal serve", "uses a fixed port until it is stopped");

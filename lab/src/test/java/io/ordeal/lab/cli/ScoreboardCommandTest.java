@@ -16,6 +16,14 @@ class ScoreboardCommandTest {
     }
 
     @Test
+    void bugIsFoundInTheWholeServer() {
+        var ended = ordeal(
+                "scoreboard --whole-server --no-control --workload register --faults partition --time-limit 4s --seeds 6 follower-reads-alone"
+                        .split(" "));
+        assertThat(ended.out()).as("%s", ended).contains("linearizable: stale read", "found 1 of 1 bugs");
+    }
+
+    @Test
     void unknownBugIsWrongUsage() {
         var ended = ordeal("scoreboard", "no-such-bug");
         assertThat(ended.code()).isEqualTo(CommandException.USAGE);
