@@ -1,5 +1,7 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.real.BlockingClients;
+import io.ordeal.harness.real.BlockingClients.Opening;
 import io.ordeal.harness.run.AwaitsClients;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.ForwardingCluster;
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Connects to nodes that have started, again and again until that succeeds. */
+/** Connects to nodes that have started, again and again until that succeeds, and disconnects. */
 final class ClientReadiness implements ForwardingCluster, AwaitsClients {
 
     /** A node that takes longer counts as started all the same. */
@@ -31,18 +33,12 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Cluster inner;
-    private final Client client;
+    private final Opening<?> opening;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Connects to a node, and disconnects. */
-    @FunctionalInterface
-    interface Client {
-        void connect(NodeName node) throws Exception;
-    }
-
-    ClientReadiness(Cluster inner, Client client) {
+    ClientReadiness(Cluster inner, Opening<?> opening) {
         this.inner = inner;
-        this.client = client;
+        this.opening = opening;
     }
 
     @Override
@@ -84,25 +80,24 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients {
 
     /** Returns how long it took until a client connected; nothing if the first one did. */
     private Optional<NodeEffect> await(NodeName node, long began, ExecutorService threads) throws InterruptedException {
-        boolean isFirst = true;
-        while (!closed.get() && millisSince(began) < LIMIT.toMillis()) {
+        String state = "runs, but has accepted no client in ";
+        for (int failed = 0; !closed.get() && millisSince(began) < LIMIT.toMillis(); failed++) {
             if (connects(node, threads)) {
-                long millis = millisSince(began);
-                return isFirst
-                        ? Optional.empty()
-                        : Optional.of(new NodeEffect(node, true, "answers after " + millis + " ms").withStart(millis));
+                if (failed == 0) {
+                    return Optional.empty();
+                }
+                state = "answers after ";
+                break;
             }
-            isFirst = false;
             Thread.sleep(PAUSE);
         }
         long millis = millisSince(began);
-        return Optional.of(
-                new NodeEffect(node, true, "runs, but has accepted no client in " + millis + " ms").withStart(millis));
+        return Optional.of(new NodeEffect(node, true, state + millis + " ms").withStart(millis));
     }
 
     private boolean connects(NodeName node, ExecutorService threads) throws InterruptedException {
         Future<Boolean> attempt = threads.submit(() -> {
-            client.connect(node);
+            BlockingClients.closeQuietly(opening.open(node));
             return true;
         });
         try {

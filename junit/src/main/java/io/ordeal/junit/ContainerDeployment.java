@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,36 +33,21 @@ final class ContainerDeployment implements Deployment {
     private AttachedCluster.@Nullable Preparation preparation;
     private Optional<CleanupProcess> cleanup = Optional.empty();
 
-    private ContainerDeployment(SortedMap<NodeName, GenericContainer<?>> nodes, Optional<Network> network) {
+    /** @param connected whether the nodes get a network of their own, in which they have their names */
+    ContainerDeployment(SortedMap<NodeName, GenericContainer<?>> nodes, boolean connected) {
         this.nodes = nodes;
-        this.network = network;
-        nodes.values()
-                .forEach(node ->
-                        node.withCreateContainerCmdModifier(create -> prepared().apply(create)));
-    }
-
-    static ContainerDeployment of(List<GenericContainer<?>> containers) {
-        var named = new TreeMap<NodeName, GenericContainer<?>>();
-        containers.forEach(node -> named.put(new NodeName("n" + (named.size() + 1)), node));
-        return new ContainerDeployment(named, Optional.empty());
-    }
-
-    /** Makes nodes in a network of their own. */
-    static ContainerDeployment of(List<String> names, Ordeal.NodeFactory factory) {
-        var deployment = new AtomicReference<ContainerDeployment>();
-        Network network = Network.builder()
-                .createNetworkCmdModifier(create -> deployment.get().prepared().apply(create))
-                .build();
-        var nodes = new TreeMap<NodeName, GenericContainer<?>>();
-        for (String name : names) {
-            GenericContainer<?> node = factory.node(
-                    name, names.stream().filter(other -> !other.equals(name)).toList());
-            node.setNetwork(network);
-            node.setNetworkAliases(new ArrayList<>(List.of(name)));
-            nodes.put(new NodeName(name), node);
-        }
-        deployment.set(new ContainerDeployment(nodes, Optional.of(network)));
-        return deployment.get();
+        this.network = connected
+                ? Optional.of(Network.builder()
+                        .createNetworkCmdModifier(create -> prepared().apply(create))
+                        .build())
+                : Optional.empty();
+        nodes.forEach((name, node) -> {
+            node.withCreateContainerCmdModifier(create -> prepared().apply(create));
+            network.ifPresent(own -> {
+                node.setNetwork(own);
+                node.setNetworkAliases(new ArrayList<>(List.of(name.value())));
+            });
+        });
     }
 
     @Override

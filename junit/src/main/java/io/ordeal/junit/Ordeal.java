@@ -1,21 +1,24 @@
 package io.ordeal.junit;
 
-import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.real.Uninterrupted;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.jvm.Program;
 import io.ordeal.nemesis.topology.NodeName;
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -62,7 +65,7 @@ public final class Ordeal
     /** The test that this thread, or the one that has started it, performs. */
     private static final InheritableThreadLocal<UserTest> TEST = new InheritableThreadLocal<>();
 
-    private final Deployment deployment;
+    final Deployment deployment;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** What became of runs that did not end, by test. */
@@ -93,16 +96,26 @@ public final class Ordeal
 
     /** Takes containers that have not been started: without {@code @Container}, since faults need a start of their own. */
     public static Ordeal of(GenericContainer<?>... nodes) {
-        return new Ordeal(ContainerDeployment.of(Arrays.asList(nodes)));
+        Iterator<GenericContainer<?>> given = List.of(nodes).iterator();
+        return new Ordeal(new ContainerDeployment(each(nodes.length, (_, _) -> given.next()), false));
     }
 
     /** Makes nodes {@code n1}, {@code n2} and so on in a network of their own. */
     public static Ordeal nodes(int count, NodeFactory factory) {
-        return new Ordeal(ContainerDeployment.of(names(count), factory));
+        return new Ordeal(new ContainerDeployment(each(count, factory::node), true));
     }
 
-    private static List<String> names(int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
+    /** @param factory takes the name of a node and those of the others */
+    private static <N> SortedMap<NodeName, N> each(int count, BiFunction<String, List<String>, N> factory) {
+        List<String> names =
+                IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
+        var nodes = new TreeMap<NodeName, N>();
+        for (String name : names) {
+            List<String> others =
+                    names.stream().filter(other -> !other.equals(name)).toList();
+            nodes.put(new NodeName(name), factory.apply(name, others));
+        }
+        return nodes;
     }
 
     /** Describes the program of a node. */
@@ -121,7 +134,7 @@ public final class Ordeal
      * repeats. The whole test runs there, on a JVM of its own.
      */
     public static Ordeal processes(int count, ProgramFactory factory) {
-        return new Ordeal(new ProgramDeployment(names(count), factory));
+        return new Ordeal(new ProgramDeployment(each(count, factory::program)));
     }
 
     /**
@@ -199,21 +212,20 @@ public final class Ordeal
 
     /** Starts the nodes, unless they are running. */
     void start() {
+        locked(deployment::start);
+    }
+
+    private void locked(Runnable work) {
         lock.lock();
         try {
-            deployment.start();
+            work.run();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Work on the cluster that no other run may disturb. */
-    @FunctionalInterface
-    interface Exclusive<T> {
-        T perform(Deployment deployment, int run);
-    }
-
-    <T> T exclusively(Exclusive<T> work) {
+    /** @param run takes its number; no other run disturbs it */
+    Run exclusively(IntFunction<Run> run) {
         try {
             lock.lockInterruptibly();
         } catch (InterruptedException e) {
@@ -224,12 +236,12 @@ public final class Ordeal
         }
         try {
             start();
-            Optional<UnfinishedRun> run = test().map(test -> new UnfinishedRun(BuildEnvironment.store(), test));
-            run.ifPresent(deployment::expect);
+            Optional<UnfinishedRun> expected = test().map(test -> new UnfinishedRun(BuildEnvironment.store(), test));
+            expected.ifPresent(deployment::expect);
             try {
-                return work.perform(deployment, ++runs);
+                return run.apply(++runs);
             } catch (RuntimeException | AssertionError e) {
-                run.ifPresent(begun -> Uninterrupted.run(() -> unfinished.put(begun.test(), begun.explain(e))));
+                expected.ifPresent(begun -> Uninterrupted.run(() -> unfinished.put(begun.test(), begun.explain(e))));
                 throw e;
             }
         } finally {
@@ -268,11 +280,6 @@ public final class Ordeal
                     .formatted(deployment.nodes().keySet(), name));
         }
         return node;
-    }
-
-    /** Returns what the nodes run in. */
-    ClusterKind kind() {
-        return deployment.kind();
     }
 
     /** Tells that this thread, and those that it starts, perform a test. */
@@ -344,12 +351,8 @@ public final class Ordeal
 
     /** Waits for the end of the run, which may have a thread of its own. */
     private Optional<String> outcome(UserTest test) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(unfinished.remove(test));
-        } finally {
-            lock.unlock();
-        }
+        locked(() -> {});
+        return Optional.ofNullable(unfinished.remove(test));
     }
 
     @Override
@@ -370,11 +373,6 @@ public final class Ordeal
     /** Ends the nodes, and removes their containers. */
     @Override
     public void close() {
-        lock.lock();
-        try {
-            deployment.close();
-        } finally {
-            lock.unlock();
-        }
+        locked(deployment::close);
     }
 }

@@ -20,16 +20,12 @@ import org.testcontainers.containers.GenericContainer;
 final class ProgramDeployment implements Deployment {
 
     private final SortedMap<NodeName, GenericContainer<?>> nodes = new TreeMap<>();
-    private final SortedMap<NodeName, Program> programs = new TreeMap<>();
+    private final SortedMap<NodeName, Program> programs;
     private @Nullable ProgramNodes running;
 
-    ProgramDeployment(List<String> names, Ordeal.ProgramFactory factory) {
-        for (String name : names) {
-            Program program = factory.program(
-                    name, names.stream().filter(other -> !other.equals(name)).toList());
-            programs.put(new NodeName(name), program);
-            nodes.put(new NodeName(name), new ProgramContainer(name, program.ports()));
-        }
+    ProgramDeployment(SortedMap<NodeName, Program> programs) {
+        this.programs = programs;
+        programs.forEach((name, program) -> nodes.put(name, new ProgramContainer(name.value(), program.ports())));
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -73,7 +72,11 @@ record SimulatedTest(UserTest test, List<Object> arguments) {
 
     private static void requireSuccess(int status, Path failure) throws IOException {
         if (Files.exists(failure)) {
-            throw read(failure);
+            try (var in = new ObjectInputStream(Files.newInputStream(failure))) {
+                throw (SimulationProcess.Failure) in.readObject();
+            } catch (ClassNotFoundException e) {
+                throw new IOException(e);
+            }
         }
         if (status != 0) {
             throw new IllegalStateException("the JVM of a simulation has ended with status " + status);
@@ -103,13 +106,5 @@ record SimulatedTest(UserTest test, List<Object> arguments) {
                         Long.toString(end)))
                 .inheritIO()
                 .start();
-    }
-
-    private static SimulationProcess.Failure read(Path file) throws IOException {
-        try (var in = new ObjectInputStream(Files.newInputStream(file))) {
-            return (SimulationProcess.Failure) in.readObject();
-        } catch (ClassNotFoundException e) {
-            throw new UncheckedIOException(new IOException(e));
-        }
     }
 }

@@ -169,17 +169,16 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
 
     /** @throws IllegalStateException if the containers cannot have these faults */
     final Run perform(Duration time, Workload workload) {
-        return ordeal.exclusively((deployment, number) -> {
+        return ordeal.exclusively(number -> {
             BlockingClients.Opening<C> opening = name -> connector.connect(ordeal.node(name));
             var timeline = new RealTimeline();
             Duration patience = timeout.multipliedBy(3).dividedBy(4);
             var connections =
                     new BlockingClients<>(opening, this::server, calls("-" + number, refusal), timeline, patience);
             boolean powerFailures = faults.orElse(List.of()).contains(FaultPackages.DISK);
-            var cluster = new ProcessTracker(deployment.attach(timeline, powerFailures), connections);
-            var ready = new ClientReadiness(
-                    observed(cluster), node -> BlockingClients.closeQuietly(opening.open(server(node))));
-            return run(time, workload, deployment, ready, connections);
+            var cluster = new ProcessTracker(ordeal.deployment.attach(timeline, powerFailures), connections);
+            var ready = new ClientReadiness(observed(cluster), node -> opening.open(server(node)));
+            return run(time, workload, ready, connections);
         });
     }
 
@@ -211,7 +210,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
 
     private TestPlan plan(Duration time, Workload workload, Cluster cluster) {
 
-        TestPlan drawn = plan.cluster(ordeal.kind())
+        TestPlan drawn = plan.cluster(ordeal.deployment.kind())
                 .system(Ordeal.test().map(UserTest::toString).orElse("containers"))
                 .nodes(cluster.nodes().size())
                 .workload(workload.name())
@@ -257,8 +256,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                 .toList());
     }
 
-    private Run run(
-            Duration time, Workload workload, Deployment deployment, Cluster cluster, BlockingClients<C> connections) {
+    private Run run(Duration time, Workload workload, Cluster cluster, BlockingClients<C> connections) {
         try {
             TestPlan complete = prepare(time, workload, cluster, connections);
             var runner = new Runner(BuildEnvironment.store(), _ -> {}, () -> connections.haveNeverWorked(FIRST_ANSWER));
@@ -267,7 +265,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                     _ -> connections,
                     List::of,
                     System::nanoTime,
-                    () -> BuildEnvironment.keepLogs(deployment.nodes(), folder));
+                    () -> BuildEnvironment.keepLogs(ordeal.deployment.nodes(), folder));
             return new Run(runner.run(complete, workload, open), connections.firstFailure());
         } catch (InvalidPlanException e) {
             throw new IllegalStateException(e.getMessage(), e);

@@ -44,6 +44,7 @@ class ClientReadinessTest {
             if (node.equals(N2) && attempts.incrementAndGet() < 3) {
                 throw new IOException("the database system is starting up");
             }
+            return "client";
         });
         var started = FaultEvidence.ofAll(Stream.of(N1, N2)
                         .map(node -> new NodeEffect(node, true, "answers after 5 ms").withStart(5))

@@ -5,34 +5,26 @@ import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Operations of one thread, one after the other. Each is repeated until it succeeds, and the next one can depend on its result.
  *
- * @param links the operations that are left
+ * @param links the operations that are left; each is made from the result of the one before, which is null for the first
  * @param result of the operation before
  * @param due earliest time of the next operation
  */
-public record Chain(List<Link> links, @Nullable Object result, long due) implements Generator {
+public record Chain(
+        List<Function<@Nullable Object, Repeat>> links,
+        @Nullable Object result,
+        long due) implements Generator {
 
     /** Pause between two attempts. */
     private static final Duration RETRY = Duration.ofMillis(100);
 
-    public Chain {
-        links = List.copyOf(links);
-    }
-
-    public Chain(List<Link> links) {
+    public Chain(List<Function<@Nullable Object, Repeat>> links) {
         this(links, null, 0);
-    }
-
-    /** Makes an operation from the result of the one before. */
-    @FunctionalInterface
-    public interface Link {
-
-        /** @param result null for the first operation */
-        Repeat after(int thread, @Nullable Object result);
     }
 
     @Override
@@ -43,9 +35,10 @@ public record Chain(List<Link> links, @Nullable Object result, long due) impleme
         if (!context.idle()) {
             return new Next.Pending(this);
         }
-        long process = context.free().getFirst();
-        Repeat operation = links.getFirst().after(context.thread(process), result);
-        return new Next.Emit(new Op(Math.max(due, context.now()), process, operation.f(), operation.value()), this);
+        Repeat operation = links.getFirst().apply(result);
+        return new Next.Emit(
+                new Op(Math.max(due, context.now()), context.free().getFirst(), operation.f(), operation.value()),
+                this);
     }
 
     @Override

@@ -60,12 +60,12 @@ public final class AuthWorkload extends NamedWorkload {
     /** Every client grants a role to a user of its own, who must be allowed to use it, and revokes it again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return new EachThread(new Chain(List.of(
-                (_, _) -> repeat("enable", null),
-                (thread, _) -> repeat("grant", RECOVERY + thread),
-                (thread, _) -> repeat("allowed", RECOVERY + thread),
-                (thread, _) -> repeat("revoke", RECOVERY + thread),
-                (thread, _) -> repeat("refused", RECOVERY + thread))));
+        return EachThread.of(thread -> new Chain(List.of(
+                _ -> repeat("enable", null),
+                _ -> repeat("grant", RECOVERY + thread),
+                _ -> repeat("allowed", RECOVERY + thread),
+                _ -> repeat("revoke", RECOVERY + thread),
+                _ -> repeat("refused", RECOVERY + thread))));
     }
 
     private static Repeat repeat(String f, @Nullable Object value) {

@@ -65,11 +65,11 @@ public final class MembershipWorkload extends NamedWorkload {
     /** Every client removes the members that are left, adds one, lists the members and removes its own. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return new EachThread(new Chain(List.of(
-                (_, _) -> repeat("clear", null),
-                (thread, _) -> repeat("add", RECOVERY_PORT + thread),
-                (_, added) -> repeat("remove", KeyedValue.of(added).value()),
-                (_, _) -> repeat("list", null))));
+        return EachThread.of(thread -> new Chain(List.of(
+                _ -> repeat("clear", null),
+                _ -> repeat("add", RECOVERY_PORT + thread),
+                added -> repeat("remove", KeyedValue.of(added).value()),
+                _ -> repeat("list", null))));
     }
 
     private static Repeat repeat(String f, @Nullable Object value) {

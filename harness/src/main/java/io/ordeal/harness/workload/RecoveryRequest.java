@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,14 +82,15 @@ interface RecoveryRequest {
 
     /** Every client performs some operations on one key, one after the other. Together they do so with every key. */
     static Generator dividingKeys(List<String> keys, int clients, Link... operations) {
-        var links = new ArrayList<Chain.Link>();
-        for (int first = 0; first < keys.size(); first += clients) {
-            int from = first;
-            for (Link operation : operations) {
-                links.add((thread, before) ->
-                        operation.of(keys.get((from + thread) % keys.size()), element(from + thread), before));
+        return EachThread.of(thread -> {
+            var links = new ArrayList<Function<@Nullable Object, Repeat>>();
+            for (int first = 0; first < keys.size(); first += clients) {
+                int number = first + thread;
+                for (Link operation : operations) {
+                    links.add(before -> operation.of(keys.get(number % keys.size()), element(number), before));
+                }
             }
-        }
-        return new EachThread(new Chain(links));
+            return new Chain(links);
+        });
     }
 }

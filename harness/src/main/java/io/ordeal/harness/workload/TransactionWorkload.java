@@ -23,7 +23,6 @@ import io.ordeal.histories.op.TransactionStep;
 import io.ordeal.histories.txn.ConsistencyModel;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,8 +108,8 @@ public final class TransactionWorkload extends NamedWorkload {
         private ListAppend last;
         /** By list, what transactions that succeeded have appended. */
         private final Map<String, Set<Object>> acknowledged = new LinkedHashMap<>();
-        /** When the recovery began, in nanoseconds since the run began. */
-        private long recovering = Long.MAX_VALUE;
+        /** When clients take no more of the lists that were replaced, in nanoseconds since the run began. */
+        private long end;
         /** Lists that were replaced, and in which a client has missed something. */
         private final List<String> incomplete = new ArrayList<>();
 
@@ -127,11 +126,11 @@ public final class TransactionWorkload extends NamedWorkload {
         }
 
         void acknowledge(Event event) {
-            if (event instanceof Completion end && end.outcome() == Outcome.OK) {
-                for (TransactionStep step : TransactionStep.allOf(end.value())) {
-                    if ("append".equals(step.f()) && step.value() != null) {
+            if (event instanceof Completion done && done.outcome() == Outcome.OK) {
+                for (TransactionStep step : TransactionStep.allOf(done.value())) {
+                    if (!ListAppend.isRead(step) && step.value() != null) {
                         acknowledged
-                                .computeIfAbsent(String.valueOf(step.key()), _ -> new LinkedHashSet<>())
+                                .computeIfAbsent("" + step.key(), _ -> new LinkedHashSet<>())
                                 .add(step.value());
                     }
                 }
@@ -142,8 +141,7 @@ public final class TransactionWorkload extends NamedWorkload {
         List<String> replaced() {
             var replaced = new ArrayList<>(acknowledged.keySet());
             replaced.removeAll(last.keys());
-            Collections.reverse(replaced);
-            return replaced;
+            return replaced.reversed();
         }
 
         /** Returns the lists of which a transaction has not read all that was acknowledged. */
@@ -172,49 +170,49 @@ public final class TransactionWorkload extends NamedWorkload {
 
         @Override
         public Next next(Context context) {
+            known.end = context.now() + limit.toNanos();
             List<String> last = known.last.keys();
-            return Phases.of(
-                            new EachThread(Phases.of(
-                                    RecoveryRequest.untilOk(new OwnList(known, FIRST_IN_RECOVERY, last)),
-                                    new LastReads(known, last, Optional.empty()),
-                                    new LastReads(known, known.replaced(), Optional.of(limit)))),
-                            new EachThread(new LastReads(known, known.incomplete, Optional.empty())))
+            List<String> replaced = known.replaced();
+            Generator divided = EachThread.of(thread -> Phases.of(
+                    RecoveryRequest.untilOk(new OwnList(known, FIRST_IN_RECOVERY, share(last, thread, context))),
+                    new LastReads(known, last, false),
+                    new LastReads(known, share(replaced, thread, context), true)));
+            return Phases.of(divided, new EachThread(new LastReads(known, known.incomplete, false)))
                     .next(context);
+        }
+
+        private static List<String> share(List<String> lists, int thread, Context context) {
+            return IntStream.range(0, lists.size())
+                    .filter(i -> i % context.threads() == thread)
+                    .mapToObj(lists::get)
+                    .toList();
         }
     }
 
     /**
      * Reads lists, a few at a time, each until it shows all that was acknowledged, or for {@link #SETTLING}.
      *
-     * @param shared if present, clients divide the lists among them and append to them before they read, and take no more after this part of the recovery
+     * @param replaced whether this client alone looks at them: it appends to them before it reads, and takes no more when the time for that is over
      * @param from number of lists that are done
      * @param element that no earlier attempt has tried to append
      * @param until when to give up
      * @param due earliest time of the next attempt; zero if there was none
      */
     private record LastReads(
-            Lists known, List<String> lists, Optional<Duration> shared, int from, long element, long until, long due)
+            Lists known, List<String> lists, boolean replaced, int from, long element, long until, long due)
             implements Generator {
 
         /** Number of lists in one transaction. */
         private static final int MOST = 4;
 
-        LastReads(Lists known, List<String> lists, Optional<Duration> shared) {
-            this(known, lists, shared, 0, FIRST_IN_RECOVERY, Long.MAX_VALUE, 0);
+        LastReads(Lists known, List<String> lists, boolean replaced) {
+            this(known, lists, replaced, 0, FIRST_IN_RECOVERY, Long.MAX_VALUE, 0);
         }
 
         @Override
         public Next next(Context context) {
-            int first = shared.isPresent() ? context.among().getFirst() : 0;
-            int step = shared.isPresent() ? context.threads() : 1;
-            List<String> some = IntStream.range(from, from + MOST)
-                    .map(i -> first + i * step)
-                    .filter(i -> i < lists.size())
-                    .mapToObj(lists::get)
-                    .toList();
-            boolean late = shared.filter(limit ->
-                            context.now() - known.recovering >= limit.toNanos() || known.incomplete.size() >= ENOUGH)
-                    .isPresent();
+            List<String> some = lists.subList(Math.min(from, lists.size()), Math.min(from + MOST, lists.size()));
+            boolean late = replaced && (context.now() >= known.end || known.incomplete.size() >= ENOUGH);
             // What has begun must succeed, or the client would seem not to be served.
             if (some.isEmpty() || (late && due == 0)) {
                 return new Next.Done();
@@ -224,12 +222,12 @@ public final class TransactionWorkload extends NamedWorkload {
             }
             long time = Math.max(context.now(), due);
             long end = Math.min(until, time + SETTLING.toNanos());
-            List<?> steps = shared.isPresent()
-                    ? readAndAppend(some.getFirst(), some, element)
+            List<?> steps = replaced
+                    ? readAndAppend(some, element)
                     : some.stream().map(ListAppend::read).toList();
             return new Next.Emit(
                     new Op(time, context.free().getFirst(), ListAppend.F, steps),
-                    new LastReads(known, lists, shared, from, element + 1, end, due));
+                    new LastReads(known, lists, replaced, from, element + 1, end, due));
         }
 
         @Override
@@ -239,15 +237,15 @@ public final class TransactionWorkload extends NamedWorkload {
             }
             Set<String> missing = known.incomplete(end.value());
             boolean done = end.outcome() == Outcome.OK && (context.now() >= until || missing.isEmpty());
-            if (done && shared.isPresent()) {
+            if (done && replaced) {
                 known.incomplete.addAll(missing);
             }
             return done
-                    ? new LastReads(known, lists, shared, from + MOST, element, until, 0)
+                    ? new LastReads(known, lists, replaced, from + MOST, element, until, 0)
                     : new LastReads(
                             known,
                             lists,
-                            shared,
+                            replaced,
                             from,
                             element,
                             until,
@@ -256,8 +254,8 @@ public final class TransactionWorkload extends NamedWorkload {
     }
 
     /** Returns steps that begin with the same read in each attempt, which makes them the same request. */
-    private static List<?> readAndAppend(String first, List<String> lists, long element) {
-        var steps = new ArrayList<>(List.of(ListAppend.read(first)));
+    private static List<?> readAndAppend(List<String> lists, long element) {
+        var steps = new ArrayList<>(List.of(ListAppend.read(lists.getFirst())));
         for (String list : lists) {
             steps.add(ListAppend.append(list, element));
             steps.add(ListAppend.read(list));
@@ -265,19 +263,18 @@ public final class TransactionWorkload extends NamedWorkload {
         return List.copyOf(steps);
     }
 
-    /** @param element that no earlier attempt has tried to append, since any of them may have taken place */
+    /**
+     * Appends to a list of this client alone, and to its share of the last ones.
+     *
+     * @param element that no earlier attempt has tried to append, since any of them may have taken place
+     */
     private record OwnList(Lists known, long element, List<String> last) implements Generator {
 
         @Override
         public Next next(Context context) {
-            known.recovering = Math.min(known.recovering, context.now());
-            int thread = context.among().getFirst();
-            String own = known.last.prefix() + "-" + thread;
-            var lists = new ArrayList<>(List.of(own));
-            for (int list = thread; list < last.size(); list += context.threads()) {
-                lists.add(last.get(list));
-            }
-            return new Repeat(ListAppend.F, readAndAppend(own, lists, element)).onFreeProcess(context, 0, this);
+            String own = known.last.prefix() + "-" + context.among().getFirst();
+            List<String> lists = Stream.concat(Stream.of(own), last.stream()).toList();
+            return new Repeat(ListAppend.F, readAndAppend(lists, element)).onFreeProcess(context, 0, this);
         }
 
         @Override
