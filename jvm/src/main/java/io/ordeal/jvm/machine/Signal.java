@@ -23,8 +23,12 @@ final class Signal {
     }
 
     void raise() {
-        List.copyOf(waiting).forEach(LockSupport::unpark);
-        followers.forEach(Signal::raise);
+        if (!waiting.isEmpty()) {
+            List.copyOf(waiting).forEach(LockSupport::unpark);
+        }
+        for (Signal follower : followers) {
+            follower.raise();
+        }
     }
 
     /** Waits until it is raised, or perhaps not as long. Returns whether the deadline has not passed. */

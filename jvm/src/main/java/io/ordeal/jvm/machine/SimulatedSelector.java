@@ -154,11 +154,15 @@ final class SimulatedSelector extends AbstractSelector {
     }
 
     private int update() {
-        for (SelectionKey cancelled : List.copyOf(cancelledKeys())) {
-            forget((Key) cancelled);
+        if (!cancelledKeys().isEmpty()) {
+            List.copyOf(cancelledKeys()).forEach(cancelled -> forget((Key) cancelled));
+            cancelledKeys().clear();
         }
-        cancelledKeys().clear();
-        return (int) keys.stream().filter(key -> ((Key) key).update()).count();
+        int updated = 0;
+        for (SelectionKey key : keys) {
+            updated += ((Key) key).update() ? 1 : 0;
+        }
+        return updated;
     }
 
     private void forget(Key key) {
