@@ -28,6 +28,14 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
     public static final String SETTINGS = "5 nodes, 10 clients, runs of 10 s";
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+    /** Long enough that the start of the servers hardly counts. */
+    private static final Duration IDLE_TIME = Duration.ofMinutes(20);
+
+    private static final double IDLE_RATE = 0.1;
+    private static final int IDLE_NODES = 3;
+    /** A run of the whole server takes at least this many times as long as one of its core, so that there are fewer. */
+    private static final int SLOWER = 10;
+
     private static final double NANOS_PER_SECOND = 1e9;
     private static final String LINE = "%-24s  %-14s  %5s  %11s  %12s  %8s  %9s";
 
@@ -36,23 +44,26 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
      *
      * @param workloads names of workloads, or {@code all} for a mixture that each seed draws
      * @param whole whether the server runs from its jar, as any Java program can be simulated
+     * @param idle whether there are three nodes with hardly any operations
      */
-    public record Row(String workloads, String faults, boolean whole) {
+    public record Row(String workloads, String faults, boolean whole, boolean idle) {
 
         Row(String workloads, String faults) {
-            this(workloads, faults, false);
+            this(workloads, faults, false, false);
         }
 
         TestPlan plan(long seed) {
             String names =
                     workloads.equals(Workloads.ALL_NAMES) ? Workloads.draw(new SplittableRandom(seed)) : workloads;
-            TestPlan.Builder plan = TestPlan.builder();
+            TestPlan.Builder plan = TestPlan.builder().timeLimit(idle ? IDLE_TIME : TIME_LIMIT);
+            if (idle) {
+                plan.nodes(IDLE_NODES).rate(IDLE_RATE);
+            }
             return (whole ? WholeServer.in(plan) : plan)
                     .cluster(ClusterKind.SIM)
                     .workload(names)
                     .faults(faults)
                     .seed(seed)
-                    .timeLimit(TIME_LIMIT)
                     .build();
         }
     }
@@ -68,6 +79,7 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
             String workloads,
             String faults,
             boolean whole,
+            boolean idle,
             int runs,
             double simulatedSeconds,
             double processorSeconds,
@@ -83,7 +95,7 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
         public String line() {
             return LINE.formatted(
                     (workloads.equals(Workloads.ALL_NAMES) ? "a mixture by each seed" : workloads)
-                            + (whole ? ", whole server" : ""),
+                            + (idle ? ", 3 idle servers" : whole ? ", whole server" : ""),
                     faults,
                     runs,
                     ResultTable.rounded(simulatedSeconds),
@@ -98,7 +110,8 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
                 new Row("all", "all"),
                 new Row("register", "all"),
                 new Row("register", "none"),
-                new Row("register", "partition,kill", true));
+                new Row("register", "partition,kill", true, false),
+                new Row("register", "none", true, true));
     }
 
     /** Returns the header line. */
@@ -109,8 +122,9 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
     /** Measures a row, after twice as many runs in which the JVM compiles what is used often, as in a long series. */
     public Result measure(Row row) throws IOException {
         Path folder = Files.createTempDirectory("ordeal-bench");
+        int runs = row.idle() ? 1 : row.whole() ? Math.ceilDiv(this.runs, SLOWER) : this.runs;
         try {
-            for (int seed = runs + 1; seed <= 3 * runs; seed++) {
+            for (int seed = runs + 1; seed <= (row.idle() ? 0 : 3 * runs); seed++) {
                 perform(row.plan(seed), folder, new CRC32());
             }
             var checksum = new CRC32();
@@ -121,7 +135,8 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
             }
             double taken = (processorNanos.getAsLong() - begin) / NANOS_PER_SECOND;
             String histories = "%08x".formatted(checksum.getValue());
-            return new Result(row.workloads(), row.faults(), row.whole(), runs, simulated, taken, histories);
+            return new Result(
+                    row.workloads(), row.faults(), row.whole(), row.idle(), runs, simulated, taken, histories);
         } finally {
             Files.deleteIfExists(folder);
         }

@@ -5,6 +5,8 @@ import io.ordeal.lab.bench.RepeatedTiming;
 import io.ordeal.lab.bench.SimulationBench;
 import io.ordeal.lab.bench.SimulationBench.Row;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -47,7 +49,10 @@ final class BenchSimulationCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Measure fewer runs")
     private boolean quick;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs for each row (default 100; with --quick 10)")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "Runs for each row (default 100; with --quick 10); a tenth of them for the whole server")
     private Optional<Integer> runs = Optional.empty();
 
     @Mixin
@@ -56,11 +61,23 @@ final class BenchSimulationCommand implements Callable<Integer> {
     /** Returns the time of this process, and of those that simulate programs for it. */
     private static long processorNanos() {
         return RepeatedTiming.processorNanos()
+                + endedChildrenNanos()
                 + ProcessHandle.current()
                         .descendants()
                         .flatMap(process -> process.info().totalCpuDuration().stream())
                         .mapToLong(Duration::toNanos)
                         .sum();
+    }
+
+    /** Returns the time of child processes that have ended, which Linux counts in hundredths of a second. */
+    private static long endedChildrenNanos() {
+        try {
+            String stat = Files.readString(Path.of("/proc/self/stat"));
+            String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return (Long.parseLong(afterName[13]) + Long.parseLong(afterName[14])) * 10_000_000;
+        } catch (IOException notLinux) {
+            return 0;
+        }
     }
 
     @Override

@@ -36,7 +36,7 @@ class SimulationBenchTest {
     /** Several servers in one process, whose HTTP, links and files are simulated as well. */
     @Test
     void wholeServerServesEveryWorkload(@TempDir Path folder) throws IOException {
-        TestPlan plan = new Row("all", "partition,kill", true)
+        TestPlan plan = new Row("all", "partition,kill", true, false)
                 .plan(1).toBuilder().nodes(3).build();
         assertThat(RunExecution.in(new RunFolder(folder), plan)
                         .perform(() -> false)
