@@ -201,7 +201,7 @@ public final class RunExecution {
     }
 
     private void run(Workload workload, ProgramRun programs, BooleanSupplier interrupt) throws IOException {
-        files.open();
+        files.open(plan.workload());
         if (ProgramRun.isNeededFor(plan)) {
             try (files) {
                 programs.perform(traced, folder().nodes(), new Recording());

@@ -30,11 +30,11 @@ final class RunFiles implements AutoCloseable {
     }
 
     /** Creates the file of the history. */
-    void open() {
+    void open(String workload) {
         attempt(
                 historyFile,
                 () -> history = Optional.of(HistoryWriter.create(historyFile, writing -> later.execute(writing))
-                        .from(HistoryOrigin.run(folder.readPlan().workload()))));
+                        .from(HistoryOrigin.run(workload))));
     }
 
     /** Writes events as soon as {@code timeline} has nothing else to do, so that a killed run loses hardly any. */

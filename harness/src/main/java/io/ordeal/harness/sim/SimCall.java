@@ -15,7 +15,7 @@ final class SimCall {
 
     private final Consumer<Wire.Reply> answer;
     private final Consumer<SimCall> over;
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private Optional<Reply.Head> head = Optional.empty();
     private boolean hungUp;
 

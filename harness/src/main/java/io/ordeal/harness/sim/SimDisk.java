@@ -83,8 +83,12 @@ final class SimDisk {
 
     /** Whether a batch that appends to a file is pending. */
     boolean isAppending() {
-        return !batches.isEmpty()
-                && batches.stream().anyMatch(batch -> batch.writes().getLast() instanceof Disk.Write.Append);
+        for (Batch batch : batches) {
+            if (batch.writes().getLast() instanceof Disk.Write.Append) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether it has a note of what is synced, so that damage can be distinguished from an incomplete write. */

@@ -217,7 +217,7 @@ final class SimNode {
     void run(Consumer<Node> event) {
         ServerProcess running = process;
         if (running != null) {
-            running.run(() -> event.accept(running.node));
+            running.run(false, event);
         }
     }
 
@@ -232,12 +232,12 @@ final class SimNode {
                 trace.map(follower -> follower.call(request, answer)).orElse(answer);
         var call = new SimCall(answered, running.calls::remove);
         running.calls.add(call);
-        running.runCall(() -> running.node.clients().handle(request, call::receive));
-        return () -> running.runCall(call::hangUp);
+        running.run(true, node -> node.clients().handle(request, call::receive));
+        return () -> running.run(true, _ -> call.hangUp());
     }
 
     /** An event that waits for the end of a pause. */
-    private record Frozen(boolean isCall, Runnable event) {}
+    private record Frozen(boolean isCall, Consumer<Node> event) {}
 
     private final class ServerProcess implements Clock {
         private final Node node;
@@ -257,25 +257,21 @@ final class SimNode {
                     this::failed);
         }
 
+        private void run(Runnable event) {
+            run(false, _ -> event.run());
+        }
+
         /** Runs one event of the process; if it is paused, keeps the event for later. */
-        void run(Runnable event) {
-            run(new Frozen(false, event));
-        }
-
-        private void runCall(Runnable event) {
-            run(new Frozen(true, event));
-        }
-
-        private void run(Frozen next) {
+        void run(boolean isCall, Consumer<Node> event) {
             if (!running()) {
                 return;
             }
             if (paused) {
-                frozen.add(next);
+                frozen.add(new Frozen(isCall, event));
                 return;
             }
             try {
-                next.event().run();
+                event.accept(node);
                 settle();
             } catch (RuntimeException e) {
                 node.stop();
@@ -313,7 +309,8 @@ final class SimNode {
                 frozen.addAll(callsFirst);
             }
             while (running() && !paused && !frozen.isEmpty()) {
-                run(frozen.remove());
+                Frozen next = frozen.remove();
+                run(next.isCall(), next.event());
             }
         }
 
@@ -350,7 +347,7 @@ final class SimNode {
         @Override
         public Timer after(Duration delay, Runnable action) {
             var timer = new PausableTimer();
-            clock.after(delay, () -> run(() -> timer.fire(action)));
+            clock.after(delay, () -> run(false, _ -> timer.fire(action)));
             return timer;
         }
     }

@@ -2,7 +2,7 @@ package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.cluster.Timeline;
 import java.time.Duration;
-import java.util.PriorityQueue;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -11,11 +11,16 @@ import java.util.function.BooleanSupplier;
  */
 public final class VirtualTimeline implements Timeline {
 
-    /** Cancelled actions are removed when they are so many, and most of all. */
-    private static final int MOST_CANCELLED = 100;
+    /** The position of an action that has begun or was cancelled. */
+    private static final int GONE = -1;
 
-    private final PriorityQueue<Action> queue = new PriorityQueue<>();
-    private int cancelled;
+    /**
+     * A binary heap with the next action first. Unlike a {@link java.util.PriorityQueue}, it can drop an action at once: most
+     * timeouts are cancelled, and would be the greater part of it.
+     */
+    private Action[] heap = new Action[64];
+
+    private int size;
     private long nanos;
     private long scheduled;
 
@@ -30,7 +35,10 @@ public final class VirtualTimeline implements Timeline {
             throw new IllegalArgumentException("a delay must not be negative: " + delay);
         }
         var due = new Action(nanos + delay.toNanos(), scheduled++, action);
-        queue.add(due);
+        if (size == heap.length) {
+            heap = Arrays.copyOf(heap, 2 * size);
+        }
+        place(due, size++);
         return due;
     }
 
@@ -50,31 +58,53 @@ public final class VirtualTimeline implements Timeline {
 
     /** Runs the next action; false when there is none. */
     public boolean step() {
-        if (cancelled > MOST_CANCELLED && cancelled > queue.size() / 2) {
-            queue.removeIf(action -> action.cancelled);
-            cancelled = 0;
-        }
-        Action next = queue.poll();
-        while (next != null && next.cancelled) {
-            cancelled--;
-            next = queue.poll();
-        }
-        if (next == null) {
+        if (size == 0) {
             return false;
         }
+        Action next = heap[0];
+        remove(next);
         nanos = next.at;
-        next.begun = true;
         next.run.run();
         return true;
     }
 
-    private final class Action implements Cancellable, Comparable<Action> {
+    private void remove(Action action) {
+        Action last = heap[--size];
+        if (action.position < size) {
+            place(last, action.position);
+        }
+        action.position = GONE;
+    }
+
+    /** Puts an action into a gap of the heap, or as far below or above it as its time says. */
+    private void place(Action action, int gap) {
+        int at = gap;
+        for (int child = 2 * at + 1; child < size; child = 2 * at + 1) {
+            int first = child + 1 < size && heap[child + 1].isBefore(heap[child]) ? child + 1 : child;
+            if (action.isBefore(heap[first])) {
+                break;
+            }
+            put(heap[first], at);
+            at = first;
+        }
+        for (int parent = (at - 1) / 2; at > 0 && action.isBefore(heap[parent]); parent = (at - 1) / 2) {
+            put(heap[parent], at);
+            at = parent;
+        }
+        put(action, at);
+    }
+
+    private void put(Action action, int position) {
+        heap[position] = action;
+        action.position = position;
+    }
+
+    private final class Action implements Cancellable {
 
         private final long at;
         private final long sequence;
         private final Runnable run;
-        private boolean cancelled;
-        private boolean begun;
+        private int position;
 
         Action(long at, long sequence, Runnable run) {
             this.at = at;
@@ -84,15 +114,13 @@ public final class VirtualTimeline implements Timeline {
 
         @Override
         public void cancel() {
-            if (!cancelled && !begun) {
-                cancelled = true;
-                VirtualTimeline.this.cancelled++;
+            if (position != GONE) {
+                remove(this);
             }
         }
 
-        @Override
-        public int compareTo(Action other) {
-            return at == other.at ? Long.compare(sequence, other.sequence) : Long.compare(at, other.at);
+        boolean isBefore(Action other) {
+            return at == other.at ? sequence < other.sequence : at < other.at;
         }
     }
 }

@@ -3,9 +3,13 @@ package io.ordeal.harness.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ordeal.nemesis.cluster.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class VirtualTimelineTest {
@@ -41,5 +45,28 @@ class VirtualTimelineTest {
     @Test
     void waitingWithoutScheduledActionsFails() {
         assertThatThrownBy(() -> timeline.runUntil(() -> false)).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void actionsRunInOrderWhicheverAreCancelled() {
+        var random = new SplittableRandom(1);
+        var timeline = new VirtualTimeline();
+        var expected = new TreeSet<Long>();
+        var seen = new ArrayList<Long>();
+        var scheduled = new TreeMap<Long, Timeline.Cancellable>();
+        for (int number = 0; number < 1000; number++) {
+            int millis = random.nextInt(50);
+            long order = millis * 1000L + number;
+            expected.add(order);
+            scheduled.put(order, timeline.schedule(Duration.ofMillis(millis), () -> seen.add(order)));
+            var cancelled = scheduled.ceilingEntry(random.nextLong(100_000));
+            if (cancelled != null) {
+                cancelled.getValue().cancel();
+                expected.remove(cancelled.getKey());
+            }
+        }
+        timeline.runUntil(() -> seen.size() == expected.size());
+        assertThat(seen).containsExactlyElementsOf(expected);
+        assertThat(timeline.step()).isFalse();
     }
 }
