@@ -6,7 +6,4 @@ package io.ordeal.server.edge;
  * @param leaseReads a leader answers reads without contacting the others while its lease lasts
  * @param noFsync files are never synced to the disk
  */
-record Shortcuts(boolean leaseReads, boolean noFsync) {
-
-    static final Shortcuts NONE = new Shortcuts(false, false);
-}
+record Shortcuts(boolean leaseReads, boolean noFsync) {}
