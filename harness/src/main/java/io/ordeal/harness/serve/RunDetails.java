@@ -26,7 +26,6 @@ record RunDetails(String outcome, String explanation, Map<String, String> fields
         var fields = new LinkedHashMap<String, String>();
         String folder = files.relative(run);
         JsonNode results = read(files.find(folder + "/results.json"));
-
         results.path("findings")
                 .forEach(finding -> fields.put(
                         finding.path("checker").asText(),

@@ -94,7 +94,6 @@ public final class RunShrinker {
         if (!Files.isRegularFile(run.history())) {
             return TrialResult.NONE;
         }
-
         RunResults results = RunAnalysis.analyze(
                 plan,
                 Workloads.of(plan),

@@ -106,7 +106,6 @@ final class SimClock {
         private Cancellable alarm = () -> {};
 
         ClockTimer(long due, Runnable action) {
-
             this.due = due;
             this.action = action;
         }

@@ -64,7 +64,6 @@ record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline tim
     }
 
     private Optional<Response> exchange(NodeName node, Call call, Duration timeout) {
-
         var replies = new ArrayList<Reply>();
         SimNode host = hosts.named(node);
         long begin = timeline.nanos();

@@ -95,7 +95,6 @@ final class MemberFile {
         NodeId id = RaftCodec.nodeId(in);
         String token = in.text();
         SortedMap<NodeId, String> members = in.map(MIN_MEMBER_BYTES, RaftCodec::nodeId, Decoder::text);
-
         Optional<String> joined = in.bool() ? Optional.of(in.text()) : Optional.empty();
         var identity = new MemberIdentity(id, token, members, joined, in.bool());
         in.end();

@@ -184,7 +184,6 @@ public final class RaftCodec {
 
     private static List<NodeId> nodeIds(Decoder in) throws FormatException {
         List<NodeId> nodes = in.list(NODE_BYTES, RaftCodec::nodeId);
-
         for (int i = 1; i < nodes.size(); i++) {
             if (nodes.get(i - 1).compareTo(nodes.get(i)) >= 0) {
                 throw new FormatException("nodes out of order: " + nodes);

@@ -80,7 +80,6 @@ public final class Node {
         this.timers = new Timers(clock, random, settings, timeout -> handle(new Input.TimedOut(timeout)));
         this.authorizer = new Authorizer(random, passwords, machine::auth);
         this.recorder = new EventRecorder(settings.id(), clock, events);
-
         this.expiryClock = new ExpiryClock(clock);
         this.expiry = new KeyExpiry(clock, expiryClock, machine, this::leads, this::expire);
     }
@@ -304,7 +303,6 @@ public final class Node {
             this.journal = journal;
             this.snapshots = snapshots;
             this.clients = clients;
-
             this.raft = raft;
         }
 
