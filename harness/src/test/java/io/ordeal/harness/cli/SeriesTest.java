@@ -129,13 +129,12 @@ class SeriesTest {
         var missingNode = new ScheduledFault(Duration.ofSeconds(1), Fault.parse("kill n9"));
         var ended = series(3, run -> run == 0 ? Plans.with(Plans.plan(4), missingNode) : Plans.plan(run));
         assertThat(ended.code()).as("%s", ended).isEqualTo(255);
-        assertThat(ended.out())
-                .contains("seed 4  BROKEN  ", "names a node that is not among", "3 runs: 2 valid, 1 BROKEN");
+        assertThat(ended.out()).contains("seed 4  BROKEN  ", "there is no node n9", "3 runs: 2 valid, 1 BROKEN");
         assertThat(kept())
                 .singleElement()
                 .satisfies(folder -> assertThat(folder.resolve("broken.txt"))
                         .content()
-                        .contains("names a node that is not among", "\tat io.ordeal."));
+                        .contains("there is no node n9", "\tat io.ordeal."));
     }
 
     /** A folder in the place of the link makes every run fail when it is stored. */
