@@ -29,7 +29,8 @@ class DatabaseTestIT extends ContainerRuns {
 
         CommandResult weaker = test(describe("isolation: read-committed\n"), "--faults", "none");
         assertThat(weaker.code()).as("%s", weaker).isEqualTo(1);
-        assertThat(weaker.out()).contains("read skew");
+        // The run ends with the anomaly that happens first.
+        assertThat(weaker.out()).containsPattern("list-append +INVALID +not ");
     }
 
     private CommandResult test(Path file, String... more) {
