@@ -189,7 +189,8 @@
         <configuration>
           <!-- They mostly wait. -->
           <forkCount>3</forkCount>
-          <runOrder>alphabetical</runOrder>
+          <!-- The longest one, RedisTypesIT, begins at once. -->
+          <runOrder>reversealphabetical</runOrder>
           <properties>
             <!-- For classes that say so. -->
             <configurationParameters>
