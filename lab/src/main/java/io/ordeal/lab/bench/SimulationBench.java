@@ -119,12 +119,13 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
         return LINE.formatted("workload", "faults", "runs", "simulated s", "processor s", "ratio", "histories");
     }
 
-    /** Measures a row, after twice as many runs in which the JVM compiles what is used often, as in a long series. */
+    /** Measures a row, after runs in which the JVM compiles what is used often, as in a long series. */
     public Result measure(Row row) throws IOException {
         Path folder = Files.createTempDirectory("ordeal-bench");
         int runs = row.idle() ? 1 : row.whole() ? Math.ceilDiv(this.runs, SLOWER) : this.runs;
+        int warmUps = row.idle() ? 0 : row.whole() ? 1 : 2 * runs;
         try {
-            for (int seed = runs + 1; seed <= (row.idle() ? 0 : 3 * runs); seed++) {
+            for (int seed = runs + 1; seed <= runs + warmUps; seed++) {
                 perform(row.plan(seed), folder, new CRC32());
             }
             var checksum = new CRC32();

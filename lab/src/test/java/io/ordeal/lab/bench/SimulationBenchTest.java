@@ -37,7 +37,7 @@ class SimulationBenchTest {
     @Test
     void wholeServerServesEveryWorkload(@TempDir Path folder) throws IOException {
         TestPlan plan = new Row("all", "partition,kill", true, false)
-                .plan(1).toBuilder().nodes(3).build();
+                .plan(1).toBuilder().nodes(3).rate(50).build();
         assertThat(RunExecution.in(new RunFolder(folder), plan)
                         .perform(() -> false)
                         .verdict())
