@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         footer = {
             "",
-            "Takes some minutes, with --quick half a minute. A long series is as fast as the",
+            "Takes some minutes, with --quick about a minute. A long series is as fast as the",
             "full bench says; in its first 200 runs, the JVM compiles most of the time.",
             "",
             "Examples:",
