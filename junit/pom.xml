@@ -189,8 +189,7 @@
         <configuration>
           <!-- They mostly wait. -->
           <forkCount>3</forkCount>
-          <!-- The longest one, RedisTypesIT, begins at once. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>alphabetical</runOrder>
           <properties>
             <!-- For classes that say so. -->
             <configurationParameters>
