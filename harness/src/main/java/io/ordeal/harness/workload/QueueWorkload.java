@@ -139,6 +139,9 @@ public final class QueueWorkload extends NamedWorkload {
         /** By queue, the number of dequeues that may have removed an element. */
         private final Map<String, Long> unknown = new TreeMap<>();
 
+        /** Elements that came out before their enqueue was acknowledged. */
+        private final Set<KeyedValue> early = new LinkedHashSet<>();
+
         void follow(Event event) {
             if (!(event instanceof Completion end) || end.outcome() == Outcome.FAIL) {
                 return;
@@ -147,11 +150,13 @@ public final class QueueWorkload extends NamedWorkload {
             Object element = keyed.value();
             Set<Object> missing = elements.computeIfAbsent(keyed.key(), _ -> new LinkedHashSet<>());
             if (end.f().equals("enqueue")) {
-                if (end.outcome() == Outcome.OK) {
+                if (end.outcome() == Outcome.OK && !early.remove(keyed)) {
                     missing.add(Objects.requireNonNull(element));
                 }
             } else if (element != null) {
-                missing.remove(element);
+                if (!missing.remove(element)) {
+                    early.add(keyed);
+                }
             } else if (end.outcome() == Outcome.INFO) {
                 unknown.merge(keyed.key(), 1L, Long::sum);
             }
