@@ -37,10 +37,11 @@ class EtcdIT {
         assertThat(registers(false).under(PARTITION, KILL).run()).isLinearizable();
     }
 
+    /** Both partitions may hit the leader, so that the second lasts until the others have elected one and write again. */
     @Test
     void serializableReadsAreStale() {
         assertThat(registers(true)
-                        .schedule("1s partition n1 | n2 n3; 3s partition n2 | n1 n3; 5s heal")
+                        .schedule("1s partition n1 | n2 n3; 3s partition n2 | n1 n3; 9s heal")
                         .run())
                 .isNotLinearizable();
     }
