@@ -122,18 +122,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Most of these tests only compute. -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Three classes at a time, since they wait for much of the time. -->
-          <forkCount>3</forkCount>
+          <!-- They wait for much of the time. With more than two at once, nodes get too little of two processors to serve in time. -->
+          <forkCount>2</forkCount>
           <!-- The longest, DockerFaultsIT, begins first. -->
           <runOrder>reversealphabetical</runOrder>
           <properties>

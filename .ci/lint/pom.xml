@@ -23,8 +23,8 @@
   </properties>
 
   <!--
-    What the sources import. Much of it comes with two modules, so that this one begins when these have been tested: then the tests of docker
-    run, which mostly wait.
+    What the sources import. Much of it comes with two modules, so that this one begins when these have been tested. It has one processor while the
+    unit tests of harness have the other, and is over before their tests with containers begin.
   -->
   <dependencies>
     <dependency>
@@ -215,6 +215,8 @@
                 <arg>--should-stop=ifNoError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                <!-- Unlike other compilers, this one runs for minutes. -->
+                <arg>-J-XX:TieredStopAtLevel=4</arg>
                 <!-- Enough memory for few collections. -->
                 <arg>-J-Xms1500m</arg>
                 <arg>-J-Xmn1g</arg>

@@ -23,7 +23,7 @@ class DatabaseTestIT extends ContainerRuns {
 
     @Test
     void transactionsAreAsGoodAsTheirIsolation() throws Exception {
-        CommandResult serializable = test(describe(""), "--faults", "kill", "--time-limit", "8");
+        CommandResult serializable = test(describe(""), "--schedule", "3s kill all; 3.5s start", "--time-limit", "10");
         assertThat(serializable.code()).as("%s", serializable).isZero();
         assertThat(serializable.out()).contains("valid    serializable");
 

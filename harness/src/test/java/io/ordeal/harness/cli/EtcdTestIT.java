@@ -28,10 +28,22 @@ class EtcdTestIT extends ContainerRuns {
     @Test
     void workloadsUseTheApiV3() {
         String workloads = "register,txn,queue,lock,watch";
-        CommandResult ended =
-                test(("--system etcd-v3 --nodes 3 --keys 2 --time-limit 6 --seed 1 --faults partition --workload "
-                                + workloads)
-                        .split(" "));
+        // Each kind of operation has to succeed, so that most of the run has a leader.
+        CommandResult ended = test(
+                "--system",
+                "etcd-v3",
+                "--nodes",
+                "3",
+                "--keys",
+                "2",
+                "--time-limit",
+                "10",
+                "--seed",
+                "1",
+                "--schedule",
+                "4s partition n1 | n2 n3; 6s heal",
+                "--workload",
+                workloads);
         assertThat(ended.code()).as("%s", ended).isZero();
         assertTookEffect(ended, "partition");
     }

@@ -75,7 +75,8 @@ class OwnStoreTestIT extends ContainerRuns {
                   --listen-peer-urls=http://0.0.0.0:2380 --initial-advertise-peer-urls=http://$host:2380
                   --listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=http://$host:2379
                 """.formatted(ServerImage.provide()));
-        String schedule = "1s upgrade n1; 2s kill n3; 4s start; 5s upgrade n1";
+        // Two of three nodes are down at times; before that, enough operations have to succeed.
+        String schedule = "4s upgrade n1; 5s kill n3; 6s start; 7s upgrade n1";
         CommandResult ended = test(
                 "--system",
                 file.toString(),
@@ -84,7 +85,7 @@ class OwnStoreTestIT extends ContainerRuns {
                 "--schedule",
                 schedule,
                 "--time-limit",
-                "9",
+                "10",
                 "--seed",
                 "1");
         assertValid(ended, "upgrade", "kill");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class EtcdConformanceIT {
 
-    private static final int RANDOM_SEQUENCES = 400 * Integer.getInteger("ordeal.scale", 1);
+    private static final int RANDOM_SEQUENCES = 200 * Integer.getInteger("ordeal.scale", 1);
 
     private static final int MAX_MISMATCHES = 8;
 

@@ -10,6 +10,7 @@ import io.ordeal.lab.bench.SimulationBench.Result;
 import io.ordeal.lab.bench.SimulationBench.Row;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,12 @@ class SimulationBenchTest {
     @Test
     void wholeServerServesEveryWorkload(@TempDir Path folder) throws IOException {
         TestPlan plan = new Row("all", "partition,kill", true, false)
-                .plan(1).toBuilder().nodes(3).rate(50).build();
+                .plan(1).toBuilder()
+                        .nodes(3)
+                        .rate(50)
+                        .timeLimit(Duration.ofSeconds(5))
+                        .faults("partition,kill")
+                        .build();
         assertThat(RunExecution.in(new RunFolder(folder), plan)
                         .perform(() -> false)
                         .verdict())
