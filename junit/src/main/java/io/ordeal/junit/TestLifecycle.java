@@ -1,5 +1,8 @@
 package io.ordeal.junit;
 
+import static org.junit.platform.commons.support.HierarchyTraversalMode.BOTTOM_UP;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
 import io.ordeal.harness.plan.UserTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,7 +12,8 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +23,26 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Performs a test method, and those around it as JUnit does, as a program of a simulation. */
 final class TestLifecycle {
 
-    private final Class<?> test;
-    private @Nullable Object instance;
+    /** The class of the test, after those in which it is nested. */
+    private final List<Class<?>> classes = new ArrayList<>();
+
+    /** Those that have been made, in the order of their classes. */
+    private final List<Object> instances = new ArrayList<>();
 
     /** What was thrown first; it has the rest as suppressed exceptions. */
     private @Nullable Throwable thrown;
 
     private TestLifecycle(Class<?> test) {
-        this.test = test;
+        classes.add(test);
+        while (classes.getFirst().isMemberClass() && ModifierSupport.isNotStatic(classes.getFirst())) {
+            classes.addFirst(classes.getFirst().getEnclosingClass());
+        }
     }
 
     /** @param written the arguments of the method, serialized */
@@ -47,14 +57,16 @@ final class TestLifecycle {
     }
 
     private void perform(String name, Object[] arguments) throws ReflectiveOperationException {
+        Class<?> test = classes.getLast();
         Predicate<Method> isTest = each -> each.getName().equals(name) && each.getParameterCount() == arguments.length;
-        Method method = ReflectionSupport.findMethods(test, isTest, HierarchyTraversalMode.BOTTOM_UP)
-                .getFirst();
-        AnnotationSupport.findAnnotatedFieldValues(test, RegisterExtension.class, Ordeal.class)
-                .forEach(Ordeal::start);
+        Method method = ReflectionSupport.findMethods(test, isTest, BOTTOM_UP).getFirst();
+        for (Class<?> type : classes) {
+            AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, Ordeal.class)
+                    .forEach(Ordeal::start);
+        }
         if (before(BeforeAll.class)) {
             if (before(BeforeEach.class)) {
-                call(method, arguments);
+                call(test, method, arguments);
             }
             after(AfterEach.class);
         }
@@ -63,9 +75,11 @@ final class TestLifecycle {
 
     /** Calls methods until one throws, and returns whether none has. */
     private boolean before(Class<? extends Annotation> when) throws ReflectiveOperationException {
-        for (Method method : AnnotationSupport.findAnnotatedMethods(test, when, HierarchyTraversalMode.TOP_DOWN)) {
-            if (thrown == null) {
-                call(method);
+        for (Class<?> type : classes) {
+            for (Method method : AnnotationSupport.findAnnotatedMethods(type, when, TOP_DOWN)) {
+                if (thrown == null) {
+                    call(type, method);
+                }
             }
         }
         return thrown == null;
@@ -73,23 +87,17 @@ final class TestLifecycle {
 
     /** Calls methods, whatever has been thrown. */
     private void after(Class<? extends Annotation> when) throws ReflectiveOperationException {
-        for (Method method : AnnotationSupport.findAnnotatedMethods(test, when, HierarchyTraversalMode.BOTTOM_UP)) {
-            call(method);
+        for (Class<?> type : classes.reversed()) {
+            for (Method method : AnnotationSupport.findAnnotatedMethods(type, when, BOTTOM_UP)) {
+                call(type, method);
+            }
         }
     }
 
-    /** The first method that is not static makes the instance: one before all tests if the class has one for all of them. */
-    private void call(Method method, Object... arguments) throws ReflectiveOperationException {
+    private void call(Class<?> type, Method method, Object... arguments) throws ReflectiveOperationException {
         try {
-            if (instance == null && !Modifier.isStatic(method.getModifiers())) {
-                Constructor<?> constructor = test.getDeclaredConstructor();
-                constructor.setAccessible(true);
-                instance = constructor.newInstance();
-                AnnotationSupport.findAnnotatedFieldValues(instance, RegisterExtension.class, Ordeal.class)
-                        .forEach(Ordeal::start);
-            }
             method.setAccessible(true);
-            method.invoke(instance, arguments);
+            method.invoke(ModifierSupport.isStatic(method) ? null : instance(classes.indexOf(type)), arguments);
         } catch (InvocationTargetException e) {
             Throwable cause = Objects.requireNonNull(e.getCause());
             if (thrown == null) {
@@ -98,6 +106,20 @@ final class TestLifecycle {
                 thrown.addSuppressed(cause);
             }
         }
+    }
+
+    /** The first method that is not static makes the instance: one before all tests if the class has one for all of them. */
+    private Object instance(int depth) throws ReflectiveOperationException {
+        if (instances.size() <= depth) {
+            Class<?> type = classes.get(depth);
+            Constructor<?> constructor =
+                    depth == 0 ? type.getDeclaredConstructor() : type.getDeclaredConstructor(classes.get(depth - 1));
+            constructor.setAccessible(true);
+            instances.add(depth == 0 ? constructor.newInstance() : constructor.newInstance(instance(depth - 1)));
+            AnnotationSupport.findAnnotatedFieldValues(instances.getLast(), RegisterExtension.class, Ordeal.class)
+                    .forEach(Ordeal::start);
+        }
+        return instances.get(depth);
     }
 
     private static Object[] read(byte[] arguments, ClassLoader loader) throws IOException, ClassNotFoundException {

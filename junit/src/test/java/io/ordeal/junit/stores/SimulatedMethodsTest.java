@@ -9,7 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,5 +56,24 @@ class SimulatedMethodsTest {
     void hasArguments(String argument) throws IOException {
         assertThat(argument).isIn("one", "two");
         assertThat(replace("read", "tested")).isEqualTo("read");
+    }
+
+    @Nested
+    class Inner {
+
+        @BeforeEach
+        void readAgain() throws IOException {
+            value += ", " + replace("read", "nested");
+        }
+
+        @AfterEach
+        void finish() throws IOException {
+            replace("nested", "tested");
+        }
+
+        @Test
+        void hasTheMethodsOfBothClassesAroundIt() {
+            assertThat(value).isEqualTo("filled, read");
+        }
     }
 }
