@@ -34,7 +34,7 @@ public final class AppendWorkload extends NamedWorkload {
     /** Every client appends to every list, and reads it. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.onEveryKey(keys(plan), RecoveryRequest.adding("append"), RecoveryRequest.READ);
+        return RecoveryRequest.afterReading(plan, keys(plan), RecoveryRequest.adding("append"), RecoveryRequest.READ);
     }
 
     @Override

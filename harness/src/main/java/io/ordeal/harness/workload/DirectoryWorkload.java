@@ -49,8 +49,7 @@ public final class DirectoryWorkload extends NamedWorkload {
     /** Every client lists every tree, creates a file in it, and lists it again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.onEveryKey(
-                keys(plan), RecoveryRequest.READ, RecoveryRequest.adding("add"), RecoveryRequest.READ);
+        return RecoveryRequest.afterReading(plan, keys(plan), RecoveryRequest.adding("add"), RecoveryRequest.READ);
     }
 
     /**

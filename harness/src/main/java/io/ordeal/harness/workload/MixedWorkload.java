@@ -7,6 +7,7 @@ import io.ordeal.harness.generate.Any;
 import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
+import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
@@ -50,7 +51,9 @@ record MixedWorkload(List<Workload> parts) implements Workload {
 
     @Override
     public Generator recovery(TestPlan plan) {
-        return sideBySide(part -> part.recovery(plan));
+        return Phases.of(
+                sideBySide(part -> ReadsFirst.of(part.recovery(plan)).reads()),
+                sideBySide(part -> ReadsFirst.of(part.recovery(plan)).rest()));
     }
 
     private Generator sideBySide(Function<Workload, Generator> generator) {

@@ -112,7 +112,10 @@ public final class QueueWorkload extends NamedWorkload {
         RecoveryRequest enqueue = (queue, thread) -> new UntilOk(
                 new Stagger(RETRY, new KeyedValue(queue, RecoveryRequest.element(thread)).repeat("enqueue")));
         if (reads) {
-            return RecoveryRequest.inOrderOfKeys(queues, enqueue, untilEmpty(ENOUGH));
+            return ReadsFirst.in(
+                    plan,
+                    RecoveryRequest.onEveryKey(queues, RecoveryRequest.READ),
+                    RecoveryRequest.inOrderOfKeys(queues, enqueue, untilEmpty(ENOUGH)));
         }
         // What was not delivered is lost for certain only if a queue is empty after the last enqueue.
         var deliveries = new Deliveries();

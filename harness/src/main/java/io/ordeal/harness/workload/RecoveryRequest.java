@@ -7,6 +7,7 @@ import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.generate.Stagger;
 import io.ordeal.harness.generate.UntilOk;
+import io.ordeal.harness.plan.TestPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +60,12 @@ interface RecoveryRequest {
         });
     }
 
-    /** The same, but all clients begin with the first key. */
+    /** The same, after all clients have read all keys. */
+    static Generator afterReading(TestPlan plan, List<String> keys, RecoveryRequest... requests) {
+        return ReadsFirst.in(plan, onEveryKey(keys, READ), onEveryKey(keys, requests));
+    }
+
+    /** As {@link #onEveryKey}, but all clients begin with the first key. */
     static Generator inOrderOfKeys(List<String> keys, RecoveryRequest... requests) {
         return EachThread.of(thread -> all(keys, thread, requests));
     }

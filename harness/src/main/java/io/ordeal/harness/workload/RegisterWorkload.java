@@ -85,9 +85,9 @@ public final class RegisterWorkload extends NamedWorkload {
     /** Every client reads every register, which shows lost writes, and then writes it, which shows that it is served again. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return RecoveryRequest.onEveryKey(
+        return RecoveryRequest.afterReading(
+                plan,
                 keys(plan),
-                RecoveryRequest.READ,
                 deletes
                         ? RecoveryRequest.adding("write")
                         : RecoveryRequest.of("write", thread -> FIRST_IN_RECOVERY + thread));

@@ -3,6 +3,7 @@ package io.ordeal.harness.workload;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.etcd.EtcdTree;
 import io.ordeal.harness.generate.Draw;
+import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Parts;
 import io.ordeal.harness.generate.Phases;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /**
  * Requests to the keys API with any combination of its parameters, in several directories: conditions, directories, hidden keys, keys
@@ -32,7 +32,7 @@ public final class RequestsWorkload extends NamedWorkload {
 
     private static final String NAME = "requests";
 
-    /** Stands for the directories of the recovery, one for each client; their numbers begin here. */
+    /** The numbers of the directories of the recovery, one for each client, begin here. */
     private static final int OWN = 1_000_000;
 
     public RequestsWorkload() {
@@ -54,15 +54,11 @@ public final class RequestsWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        String own = keyPrefix() + OWN;
-        return RecoveryRequest.onEveryKey(
-                Stream.concat(keys(plan).stream(), Stream.of(own)).toList(), (key, thread) -> {
-                    String directory = key.equals(own) ? keyPrefix() + (OWN + thread) : key;
-                    Generator list = untilOk("get", directory, "", "recursive", true);
-                    return key.equals(own)
-                            ? Phases.of(untilOk("put", directory, "/recovered", "value", 1L), list)
-                            : list;
-                });
+        RecoveryRequest list = (directory, _) -> untilOk("get", directory, "", "recursive", true);
+        return ReadsFirst.in(plan, RecoveryRequest.onEveryKey(keys(plan), list), EachThread.of(thread -> {
+            String own = keyPrefix() + (OWN + thread);
+            return Phases.of(untilOk("put", own, "/recovered", "value", 1L), list.on(own, thread));
+        }));
     }
 
     private static Generator untilOk(String f, String directory, String path, String name, Object value) {

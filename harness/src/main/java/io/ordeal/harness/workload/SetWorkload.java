@@ -64,8 +64,8 @@ public final class SetWorkload extends NamedWorkload {
      */
     @Override
     public Generator recovery(TestPlan plan) {
-        Generator requests = RecoveryRequest.onEveryKey(
-                keys(plan), RecoveryRequest.READ, RecoveryRequest.adding("add"), RecoveryRequest.READ);
+        Generator requests =
+                RecoveryRequest.afterReading(plan, keys(plan), RecoveryRequest.adding("add"), RecoveryRequest.READ);
         if (linearizable) {
             return requests;
         }

@@ -40,9 +40,15 @@ public interface Workload {
     default boolean owns(@Nullable Object value) {
         Object first = value instanceof List<?> list && !list.isEmpty() ? list.getFirst() : null;
         Object key = first instanceof List<?> step && step.size() > 1 ? step.get(1) : first;
-        return key instanceof String name
-                && name.startsWith(keyPrefix())
-                && name.chars().skip(keyPrefix().length()).noneMatch(Character::isLetter);
+        String prefix = keyPrefix();
+        if (!(key instanceof String name) || !name.startsWith(prefix)) {
+            return false;
+        }
+        int end = prefix.length();
+        while (end < name.length() && !Character.isLetter(name.charAt(end))) {
+            end++;
+        }
+        return end == name.length();
     }
 
     /** Returns the workloads of which this is a mixture; only this one if it is none. */

@@ -1,11 +1,14 @@
 package io.ordeal.harness.workload;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.generate.Simulated;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
@@ -25,6 +28,30 @@ class RecoveryRequestTest {
                 200, Map.of(), "{\"members\":[{\"id\":\"a1\",\"peerURLs\":[\"http://127.0.0.1:50003\"]}]}");
         assertThat(callAfter(new MembershipWorkload(), "add", "members", 50_001L, tooMany, list))
                 .startsWith("DELETE /v2/members/a1 ");
+    }
+
+    @Test
+    void noClientWritesBeforeAllHaveRead() {
+        assertThat(recovery(true)).matches("(read )+(write |add |read )+").startsWith("read ".repeat(3 * (2 + 2)));
+    }
+
+    @Test
+    void clientsDoNotWaitForEachOtherWhereANodeMayStayAway() {
+        assertThat(recovery(false)).doesNotStartWith("read ".repeat(3 * (2 + 2)));
+    }
+
+    /** Returns the functions that three clients invoke on two registers and two sets. */
+    private static String recovery(boolean availability) {
+        TestPlan plan = TestPlan.builder()
+                .workload("register,set")
+                .keys(2)
+                .concurrency(3)
+                .availability(availability)
+                .build();
+        return Simulated.perfect(3, Workloads.of(plan).recovery(plan)).stream()
+                .filter(Invocation.class::isInstance)
+                .map(event -> event.f() + " ")
+                .collect(joining());
     }
 
     /** Returns what the client sends after these replies. */

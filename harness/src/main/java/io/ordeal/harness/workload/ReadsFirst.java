@@ -1,0 +1,43 @@
+package io.ordeal.harness.workload;
+
+import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.EachThread;
+import io.ordeal.harness.generate.Generator;
+import io.ordeal.harness.generate.Next;
+import io.ordeal.harness.generate.Phases;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.op.Event;
+
+/**
+ * A recovery in which all clients have read before any of them writes, in a mixture of workloads, too. A write would replace what a
+ * node has lost, and lets a leader commit what it would otherwise wait for.
+ */
+record ReadsFirst(Generator reads, Generator rest) implements Generator {
+
+    /** Where a node may stay away, its clients must not keep the others from going on: each waits only for its own reads. */
+    static Generator in(TestPlan plan, Generator reads, Generator rest) {
+        return plan.availability() ? new ReadsFirst(reads, rest) : new EachThread(Phases.of(reads, rest));
+    }
+
+    /** Returns a recovery in its two parts, of which the first may be empty. */
+    static ReadsFirst of(Generator recovery) {
+        return recovery instanceof ReadsFirst parts ? parts : new ReadsFirst(Phases.of(), recovery);
+    }
+
+    @Override
+    public Next next(Context context) {
+        return Phases.of(reads, rest).next(context);
+    }
+
+    @Override
+    public Generator update(Context context, Event event) {
+        return Phases.of(reads, rest).update(context, event);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // Nothing has changed then.
+    public Generator after(Event event) {
+        Generator informed = rest.after(event);
+        return informed == rest ? this : new ReadsFirst(reads, informed);
+    }
+}
