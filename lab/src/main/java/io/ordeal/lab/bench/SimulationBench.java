@@ -28,7 +28,7 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
     public static final String SETTINGS = "5 nodes, 10 clients, runs of 10 s";
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
-    /** Long enough that the start of the servers hardly counts. */
+    /** What idle servers run for in addition to {@link #TIME_LIMIT}, which counts as their start. */
     private static final Duration IDLE_TIME = Duration.ofMinutes(20);
 
     private static final double IDLE_RATE = 0.1;
@@ -55,7 +55,7 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
         TestPlan plan(long seed) {
             String names =
                     workloads.equals(Workloads.ALL_NAMES) ? Workloads.draw(new SplittableRandom(seed)) : workloads;
-            TestPlan.Builder plan = TestPlan.builder().timeLimit(idle ? IDLE_TIME : TIME_LIMIT);
+            TestPlan.Builder plan = TestPlan.builder().timeLimit(idle ? IDLE_TIME.plus(TIME_LIMIT) : TIME_LIMIT);
             if (idle) {
                 plan.nodes(IDLE_NODES).rate(IDLE_RATE);
             }
@@ -119,14 +119,14 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
         return LINE.formatted("workload", "faults", "runs", "simulated s", "processor s", "ratio", "histories");
     }
 
-    /** Measures a row, after runs in which the JVM compiles what is used often, as in a long series. */
+    /** Measures a row, after runs in which the JVM compiles what is used often, as in a long series. What it takes to start idle servers is left out. */
     public Result measure(Row row) throws IOException {
         Path folder = Files.createTempDirectory("ordeal-bench");
         int runs = row.idle() ? 1 : row.whole() ? Math.ceilDiv(this.runs, SLOWER) : this.runs;
-        int warmUps = row.idle() ? 0 : row.whole() ? 1 : 2 * runs;
+        int warmUps = row.whole() ? 1 : 2 * runs;
         try {
             for (int seed = runs + 1; seed <= runs + warmUps; seed++) {
-                perform(row.plan(seed), folder, new CRC32());
+                perform(shortened(row.plan(seed)), folder, new CRC32());
             }
             var checksum = new CRC32();
             long begin = processorNanos.getAsLong();
@@ -135,12 +135,24 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
                 simulated += perform(row.plan(seed), folder, checksum).toNanos() / NANOS_PER_SECOND;
             }
             double taken = (processorNanos.getAsLong() - begin) / NANOS_PER_SECOND;
+            if (row.idle()) {
+                begin = processorNanos.getAsLong();
+                simulated -=
+                        perform(shortened(row.plan(1)), folder, new CRC32()).toNanos() / NANOS_PER_SECOND;
+                taken -= (processorNanos.getAsLong() - begin) / NANOS_PER_SECOND;
+            }
             String histories = "%08x".formatted(checksum.getValue());
             return new Result(
                     row.workloads(), row.faults(), row.whole(), row.idle(), runs, simulated, taken, histories);
         } finally {
             Files.deleteIfExists(folder);
         }
+    }
+
+    private static TestPlan shortened(TestPlan plan) {
+        return plan.timeLimit().equals(TIME_LIMIT)
+                ? plan
+                : plan.toBuilder().timeLimit(TIME_LIMIT).build();
     }
 
     private static Duration perform(TestPlan plan, Path folder, CRC32 checksum) throws IOException {
