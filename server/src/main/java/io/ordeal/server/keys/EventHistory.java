@@ -5,12 +5,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events, for watches that start in the past. Covers the last {@link #CAPACITY} indices, including those
+ * The latest events, for watches that start in the past. Covers a certain number of the last indices, including those
  * without an event for watchers. Immutable; successive versions share one array as long as it has room. Not
  * thread-safe.
  */
 public final class EventHistory {
 
+    /** The usual number of indices, which is that of etcd. */
     public static final int CAPACITY = 1000;
 
     private final SharedEvents events;
@@ -22,12 +23,17 @@ public final class EventHistory {
     }
 
     public static EventHistory empty() {
-        return emptyUpTo(0);
+        return empty(CAPACITY);
+    }
+
+    /** @param capacity number of indices that it covers at most */
+    public static EventHistory empty(int capacity) {
+        return emptyUpTo(0, capacity);
     }
 
     /** A history up to {@code index} without events. */
-    static EventHistory emptyUpTo(long index) {
-        return new EventHistory(new SharedEvents(index), index);
+    static EventHistory emptyUpTo(long index, int capacity) {
+        return new EventHistory(new SharedEvents(index, capacity), index);
     }
 
     /** The latest index covered; 0 for an empty history. */
@@ -37,7 +43,7 @@ public final class EventHistory {
 
     /** The oldest index covered; earlier events are discarded. */
     public long oldest() {
-        return Math.max(1, last - CAPACITY + 1);
+        return Math.max(1, last - events.capacity + 1);
     }
 
     /** Returns the history with the events of a command. */
@@ -124,30 +130,33 @@ public final class EventHistory {
     /** The array shared by versions of a history; each version uses the part up to its last index. */
     private static final class SharedEvents {
 
-        /** More slots mean less copying, but more discarded events in memory. */
-        private static final int SLOTS = CAPACITY + CAPACITY / 4;
-
-        private final @Nullable KeyEvent[] slots = new @Nullable KeyEvent[SLOTS];
+        private final int capacity;
+        private final @Nullable KeyEvent[] slots;
         /** The index of the first slot. */
         private final long first;
 
         private int used;
 
         /** Covers the indices up to {@code last}, without events. */
-        SharedEvents(long last) {
-            used = (int) Math.min(CAPACITY, last);
+        SharedEvents(long last, int capacity) {
+            this.capacity = capacity;
+            // More slots mean less copying, but more discarded events in memory.
+            slots = new @Nullable KeyEvent[capacity + capacity / 4 + 1];
+            used = (int) Math.min(capacity, last);
             first = last - used + 1;
         }
 
         /** Copies the events from {@code oldest} on. */
         SharedEvents(SharedEvents source, long oldest, long last) {
+            capacity = source.capacity;
+            slots = new @Nullable KeyEvent[source.slots.length];
             first = oldest;
             used = (int) (last - oldest + 1);
             System.arraycopy(source.slots, (int) (oldest - source.first), slots, 0, used);
         }
 
         boolean hasRoomAfter(long last) {
-            return first + used == last + 1 && used < SLOTS;
+            return first + used == last + 1 && used < slots.length;
         }
 
         void add(@Nullable KeyEvent event) {

@@ -68,15 +68,18 @@ public final class EventHistoryCodec {
         }
     }
 
-    /** @throws FormatException if {@code bytes} did not come from {@link #encode} */
-    public static EventHistory decode(byte[] bytes) throws FormatException {
+    /**
+     * @param capacity that of the history that was encoded
+     * @throws FormatException if {@code bytes} did not come from {@link #encode}
+     */
+    public static EventHistory decode(byte[] bytes, int capacity) throws FormatException {
         var in = new Decoder(bytes);
         int version = in.int8();
         if (version != VERSION) {
             throw new FormatException("event history of version " + version + ", expected " + VERSION);
         }
         long last = in.count64();
-        EventHistory history = EventHistory.emptyUpTo(Math.max(0, last - EventHistory.CAPACITY));
+        EventHistory history = EventHistory.emptyUpTo(Math.max(0, last - capacity), capacity);
         while (history.last() < last) {
             int number = in.int8();
             history = number == NO_EVENT

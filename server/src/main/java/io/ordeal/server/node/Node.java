@@ -47,7 +47,7 @@ public final class Node {
     private final Timers timers;
     private final ExpiryClock expiryClock;
     private final KeyExpiry expiry;
-    private final StateMachine machine = new StateMachine();
+    private final StateMachine machine;
     private final Authorizer authorizer;
     private final EventRecorder recorder;
     private final ArrayDeque<Input> inputs = new ArrayDeque<>();
@@ -76,6 +76,7 @@ public final class Node {
         this.network = network;
         this.disk = disk;
         this.onFailure = onFailure;
+        this.machine = new StateMachine(settings.snapshots().events());
         this.pendingSends = new MessagesAwaitingDisk(this::send);
         this.timers = new Timers(clock, random, settings, timeout -> handle(new Input.TimedOut(timeout)));
         this.authorizer = new Authorizer(random, passwords, machine::auth);

@@ -1,5 +1,7 @@
 package io.ordeal.server.node;
 
+import io.ordeal.server.keys.EventHistory;
+
 /**
  * When a node takes snapshots and how it sends them.
  *
@@ -7,14 +9,20 @@ package io.ordeal.server.node;
  * @param everyBytes or after this many bytes of commands
  * @param retainedEntries entries before a snapshot that stay in the log, for followers slightly behind
  * @param chunkBytes size of the chunks in which a snapshot is sent
+ * @param events number of indices whose events are kept for watches, in snapshots too. Only simulations have another than the usual one, since
+ *     all nodes must have the same for ever
  */
-public record SnapshotSettings(long everyEntries, long everyBytes, long retainedEntries, int chunkBytes) {
+public record SnapshotSettings(long everyEntries, long everyBytes, long retainedEntries, int chunkBytes, int events) {
 
     /** Up to this size, a snapshot is cheap to write. */
     private static final long SMALL_BYTES = 32 << 20;
 
     /** A larger snapshot is due only once the log has grown by this fraction of its size. */
     private static final long LOG_DIVISOR = 4;
+
+    public SnapshotSettings(long everyEntries, long everyBytes, long retainedEntries, int chunkBytes) {
+        this(everyEntries, everyBytes, retainedEntries, chunkBytes, EventHistory.CAPACITY);
+    }
 
     public SnapshotSettings {
         if (everyEntries < 1 || everyBytes < 1) {

@@ -50,8 +50,8 @@ final class Snapshotter {
     /** A snapshot that a leader is sending. */
     private record Receiving(StateImage.Reader image, SnapshotReader reader) {
 
-        static Receiving begin() {
-            var image = new StateImage.Reader();
+        static Receiving begin(SnapshotSettings settings) {
+            var image = new StateImage.Reader(settings.events());
             return new Receiving(image, new SnapshotReader(image));
         }
     }
@@ -85,7 +85,7 @@ final class Snapshotter {
             Consumer<? super Input> inputs,
             Consumer<? super IOException> onFailure)
             throws IOException {
-        var reader = new StateImage.Reader();
+        var reader = new StateImage.Reader(settings.snapshots().events());
         SnapshotFiles files = SnapshotFiles.open(disk, reader, onFailure);
         if (!files.latest().equals(Snapshot.NONE)) {
             StateImage image = reader.image(files.latest().last());
@@ -139,7 +139,7 @@ final class Snapshotter {
 
     void storeChunk(Effect.StoreSnapshotChunk effect) {
         if (effect.offset() == 0) {
-            receiving = Optional.of(Receiving.begin());
+            receiving = Optional.of(Receiving.begin(settings.snapshots()));
         }
         try {
             Receiving now = receiving.orElseThrow();

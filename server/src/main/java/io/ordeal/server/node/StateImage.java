@@ -84,6 +84,7 @@ record StateImage(
     /** Reads a state from the sections of its snapshot. */
     static final class Reader implements SnapshotReader.SectionReader {
 
+        private final int historyCapacity;
         private final KeySpaceReader keys = new KeySpaceReader();
         private final ByteArrayOutputStream events = new ByteArrayOutputStream();
         private EventHistory history = EventHistory.empty();
@@ -92,6 +93,11 @@ record StateImage(
         private Optional<Sessions> sessions = Optional.empty();
 
         private record Cluster(long digest, Membership membership) {}
+
+        /** @param historyCapacity number of indices whose events a snapshot has at most */
+        Reader(int historyCapacity) {
+            this.historyCapacity = historyCapacity;
+        }
 
         @Override
         public void accept(int number, int version, Decoder payload) throws FormatException {
@@ -121,7 +127,7 @@ record StateImage(
             if (digest != known.digest()) {
                 throw new FormatException("the content does not match its digest");
             }
-            history = EventHistoryCodec.decode(events.toByteArray());
+            history = EventHistoryCodec.decode(events.toByteArray(), historyCapacity);
             if (history.last() != keys.keys().index()) {
                 throw new FormatException(
                         "its keys are at index " + keys.keys().index() + ", but its events end at " + history.last());

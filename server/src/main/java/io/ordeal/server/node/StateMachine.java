@@ -28,7 +28,7 @@ public final class StateMachine {
     private final KeyCounters counts = new KeyCounters();
     private Sessions sessions = new Sessions();
     private KeySpace keys = KeySpace.EMPTY;
-    private EventHistory history = EventHistory.empty();
+    private EventHistory history;
     private AuthState auth = AuthState.EMPTY;
     private Membership membership = Membership.NONE;
     private EntryId last = EntryId.NONE;
@@ -38,7 +38,14 @@ public final class StateMachine {
 
     private int membershipHash = Membership.NONE.hashCode();
 
-    StateMachine() {}
+    StateMachine() {
+        this(EventHistory.CAPACITY);
+    }
+
+    /** @param historyCapacity number of indices whose events are kept for watches */
+    StateMachine(int historyCapacity) {
+        history = EventHistory.empty(historyCapacity);
+    }
 
     public KeySpace keys() {
         return keys;

@@ -24,11 +24,23 @@ class EventHistoryCodecTest {
         return history;
     }
 
+    private static EventHistory decode(byte[] bytes) throws FormatException {
+        return EventHistoryCodec.decode(bytes, EventHistory.CAPACITY);
+    }
+
+    @Test
+    void shorterHistoryKeepsItsCapacity() throws FormatException {
+        EventHistory history = EventHistory.empty(3).skipTo(10);
+        EventHistory decoded = EventHistoryCodec.decode(EventHistoryCodec.encode(history), 3);
+        assertThat(decoded.oldest()).isEqualTo(8);
+        assertThat(decoded.skipTo(20).oldest()).isEqualTo(18);
+    }
+
     @Test
     void decodedHistoryEqualsOriginalAndContinues() throws FormatException {
         for (int commands : new int[] {0, 1, 20, 500, 2_000, 5_000}) {
             EventHistory history = grown(commands, commands);
-            EventHistory decoded = EventHistoryCodec.decode(EventHistoryCodec.encode(history));
+            EventHistory decoded = decode(EventHistoryCodec.encode(history));
             assertThat(decoded).isEqualTo(history).hasSameHashCodeAs(history);
             assertThat(decoded.oldest()).isEqualTo(history.oldest());
             KeyEvent next = event(history.last() + 1);
@@ -61,8 +73,8 @@ class EventHistoryCodecTest {
                         .as("seed %s, snapshot %s", seed, snapshot)
                         .isEqualTo(EventHistoryCodec.encode(history));
                 history = switch (random.nextInt(16)) {
-                    case 0 -> EventHistoryCodec.decode(encoded);
-                    case 1 -> EventHistory.emptyUpTo(history.last());
+                    case 0 -> decode(encoded);
+                    case 1 -> EventHistory.emptyUpTo(history.last(), EventHistory.CAPACITY);
                     default -> history;
                 };
             }
@@ -84,8 +96,8 @@ class EventHistoryCodecTest {
     void encodingIsStable() {
         var old = new NodeView(Optional.of(Text.of("v")), false, 1, 1, 0x0102L);
         var gone = new NodeView(Optional.empty(), false, 2, 1, KeyNode.NEVER);
-        EventHistory history =
-                EventHistory.emptyUpTo(1).with(new KeyEvent(Action.EXPIRE, Key.of("/a"), gone, Optional.of(old)));
+        EventHistory history = EventHistory.emptyUpTo(1, EventHistory.CAPACITY)
+                .with(new KeyEvent(Action.EXPIRE, Key.of("/a"), gone, Optional.of(old)));
         assertThat(HexFormat.of().formatHex(EventHistoryCodec.encode(history)))
                 .isEqualTo("01" + "0000000000000002" + "00" + "07" + "00000002" + "2f61"
                         + "00" + "0000000000000002" + "0000000000000001" + "7fffffffffffffff"
@@ -122,7 +134,7 @@ class EventHistoryCodecTest {
             byte[] harmed = bytes.clone();
             harmed[bit / 8] ^= (byte) (1 << bit % 8);
             try {
-                assertThat(EventHistoryCodec.decode(harmed)).isNotEqualTo(history);
+                assertThat(decode(harmed)).isNotEqualTo(history);
             } catch (FormatException e) {
                 assertThat(e.getMessage()).isNotEmpty();
             }
@@ -133,13 +145,13 @@ class EventHistoryCodecTest {
     void errorNamesUnknownVersion() {
         byte[] bytes = EventHistoryCodec.encode(EventHistory.empty());
         bytes[0] = 2;
-        assertThatThrownBy(() -> EventHistoryCodec.decode(bytes))
+        assertThatThrownBy(() -> decode(bytes))
                 .isInstanceOf(FormatException.class)
                 .hasMessage("event history of version 2, expected 1");
     }
 
     private static void refuses(byte[] bytes) {
-        assertThatThrownBy(() -> EventHistoryCodec.decode(bytes))
+        assertThatThrownBy(() -> decode(bytes))
                 .as(HexFormat.of().formatHex(bytes))
                 .isInstanceOf(FormatException.class);
     }

@@ -11,6 +11,7 @@ import io.ordeal.server.journal.SnapshotWriter;
 import io.ordeal.server.journal.SnapshotWriter.Section;
 import io.ordeal.server.keys.Command;
 import io.ordeal.server.keys.CommandCodec;
+import io.ordeal.server.keys.EventHistory;
 import io.ordeal.server.keys.EventHistoryEncoder;
 import io.ordeal.server.keys.Key;
 import io.ordeal.server.keys.KeyNode;
@@ -60,7 +61,7 @@ class StateImageTest {
     }
 
     private static StateImage read(SnapshotWriter writer) throws FormatException {
-        var image = new StateImage.Reader();
+        var image = new StateImage.Reader(EventHistory.CAPACITY);
         var reader = new SnapshotReader(image);
         while (writer.hasNext()) {
             reader.accept(writer.next());
