@@ -122,6 +122,8 @@ final class EventAmbush {
                 case VICTORY, LATE_MESSAGE -> event.isChangeTo("leader");
                 case SNAPSHOT, CATCH_UP -> event.is("snapshot-sending");
                 case HANDOVER -> event.is("handing-over");
+                case RARE_STEP ->
+                    event.is("snapshot-taken") || event.is("snapshot-installed") || event.is("log-truncated");
                 case OLD_LEADER ->
                     leaders.untilCommit()
                             ? event.is("term-committed") && led.getOrDefault(node.name(), 0L) == event.term()
@@ -134,7 +136,7 @@ final class EventAmbush {
             String done;
             try {
                 done = switch (occasion) {
-                    case ELECTION, VICTORY, SNAPSHOT -> kill(node);
+                    case ELECTION, VICTORY, SNAPSHOT, RARE_STEP -> kill(node);
                     case OLD_LEADER -> replace(node);
                     case CATCH_UP -> isolate(node, to);
                     case LATE_MESSAGE -> restart(node);
@@ -161,7 +163,7 @@ final class EventAmbush {
             tails.forEach(FileTail::close);
             switch (occasion) {
                 case OLD_LEADER, CATCH_UP, HANDOVER -> network.cutByAmbush(Grudge.NONE);
-                case ELECTION, VICTORY, SNAPSHOT, LATE_MESSAGE -> {}
+                case ELECTION, VICTORY, SNAPSHOT, LATE_MESSAGE, RARE_STEP -> {}
             }
             return new Outcome(victim, Collections.unmodifiableSortedMap(new TreeMap<>(facts)));
         }

@@ -1,18 +1,22 @@
 package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.server.events.EventRecord;
+import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Role;
 import io.ordeal.server.raft.Snapshot;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * What a node that runs without a pause must not leave undone, whether or not a client notices: a leader without a majority steps
- * down, a leadership transfer ends, a snapshot that is due is taken, and what the disk has no use for is deleted.
+ * down, a leadership transfer ends, each request is answered, a snapshot that is due is taken, what the disk has no use for is deleted, and a
+ * follower that nothing disturbs does not get one snapshot after the other.
  */
 final class ProgressInvariant {
 
@@ -31,6 +35,12 @@ final class ProgressInvariant {
     /** The same for a file that is no longer needed after a snapshot. */
     private static final Duration DELETIONS = Duration.ofSeconds(5);
 
+    /** Longest time in which a node answers any request, if only that it could not perform it; by its own clock. */
+    private static final Duration ANSWER = Duration.ofSeconds(8);
+
+    /** Most snapshots that a follower gets from one leader while there is no fault. Small ones may be cheaper than the entries since. */
+    private static final int SNAPSHOTS = 3;
+
     /** Files of the log that hold votes and terms only, and those that are being written. */
     private static final int SPARE_FILES = 30;
 
@@ -48,6 +58,7 @@ final class ProgressInvariant {
         private final long running;
         private Optional<Duty> withoutMajority = Optional.empty();
         private Optional<Duty> transfer = Optional.empty();
+        private Optional<Duty> answer = Optional.empty();
         private Optional<Duty> snapshot = Optional.empty();
 
         /** The latest snapshot, and what was applied when the next one was due. */
@@ -59,6 +70,14 @@ final class ProgressInvariant {
 
         /** As long as their number falls, they are being deleted. */
         private int fewest = Integer.MAX_VALUE;
+
+        /** The number of its events that were looked at. */
+        private int events;
+
+        /** How many snapshots it has installed in {@link #term} since there was a fault. */
+        private int installed;
+
+        private long term;
 
         Undone(long running) {
             this.running = running;
@@ -112,6 +131,37 @@ final class ProgressInvariant {
         if (isLate(undone.transfer, elections, now)) {
             return Optional.of(text("has accepted no writes since it began to hand over", undone.transfer, now));
         }
+        return wastedSnapshots(node, raft, undone).or(() -> checkWithSoundDisk(node, raft, now, undone));
+    }
+
+    private Optional<String> wastedSnapshots(SimNode node, RaftState raft, Undone undone) {
+        List<EventRecord> events = node.events();
+        for (; undone.events < events.size(); undone.events++) {
+            undone.installed += events.get(undone.events).event() instanceof RaftEvent.SnapshotInstalled ? 1 : 0;
+        }
+        if (undone.installed > 0 && (undone.term != raft.term() || !isUndisturbed())) {
+            undone.installed = 0;
+        }
+        undone.term = raft.term();
+        return undone.installed > SNAPSHOTS
+                ? Optional.of("has needed " + undone.installed + " snapshots from one leader, without any fault")
+                : Optional.empty();
+    }
+
+    private boolean isUndisturbed() {
+        return settings.loss() == 0
+                && network.isUndisturbed()
+                && hosts.all().stream()
+                        .allMatch(host -> !host.isPaused() && host.disk().isSound());
+    }
+
+    private Optional<String> checkWithSoundDisk(SimNode node, RaftState raft, long now, Undone undone) {
+        // A node that has just been resumed, or whose disk works again, has yet to look at its requests.
+        Optional<String> unanswered = unanswered(node).filter(_ -> node.disk().isSound());
+        undone.answer = duty(undone.answer, unanswered.isPresent(), unanswered, now);
+        if (isLate(undone.answer, settings.election(), now)) {
+            return unanswered;
+        }
         if (!node.disk().isSound()) {
             undone.snapshot = Optional.empty();
             undone.files = Optional.empty();
@@ -128,6 +178,14 @@ final class ProgressInvariant {
         return isLate(undone.files, DELETIONS, now)
                 ? Optional.of(text("keeps files that it does not need", undone.files, now))
                 : Optional.empty();
+    }
+
+    /** Names the oldest request, if the node has had it for too long. */
+    static Optional<String> unanswered(SimNode node) {
+        return node.unanswered()
+                .filter(asked -> node.clock().nanos() - asked.nanos() > ANSWER.toNanos())
+                .map(asked -> "has not answered %s %s for %s s"
+                        .formatted(asked.request().method(), asked.request().target(), ANSWER.toSeconds()));
     }
 
     /** Returns whether a snapshot is due, and the node has applied entries since: only then does it look. */

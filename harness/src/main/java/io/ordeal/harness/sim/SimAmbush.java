@@ -11,6 +11,7 @@ import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.events.RaftEvent.RoleName;
 import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.NodeId;
+import io.ordeal.server.raft.Step;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,7 @@ final class SimAmbush {
     private final SimNetwork network;
     private final SimHosts hosts;
     private final SimFaults faults;
+    private final RareStepAmbush rareSteps;
 
     private Optional<Armed> armed = Optional.empty();
 
@@ -57,11 +59,12 @@ final class SimAmbush {
         }
     }
 
-    SimAmbush(Timeline timeline, SimNetwork network, SimHosts hosts, SimFaults faults) {
+    SimAmbush(Timeline timeline, SimNetwork network, SimHosts hosts, SimFaults faults, RareStepAmbush rareSteps) {
         this.timeline = timeline;
         this.network = network;
         this.hosts = hosts;
         this.faults = faults;
+        this.rareSteps = rareSteps;
     }
 
     FaultEvidence arm(Occasion occasion) {
@@ -70,6 +73,9 @@ final class SimAmbush {
         armed = Optional.of(ambush);
         if (occasion == Occasion.OLD_LEADER) {
             leader().ifPresent(node -> strike(ambush, node, "led when the ambush began", Optional.empty()));
+        }
+        if (occasion == Occasion.RARE_STEP) {
+            rareSteps.arm();
         }
         return FaultEvidence.of(true, Map.of("armed", "for all nodes"));
     }
@@ -81,23 +87,26 @@ final class SimAmbush {
     FaultEvidence disarm() {
         Armed ended = armed.orElse(new Armed(Occasion.ELECTION));
         armed = Optional.empty();
+        ended.facts.putAll(rareSteps.disarm());
         network.cutByAmbush(Grudge.NONE);
         network.delayByAmbush(Grudge.NONE, Duration.ZERO);
         resume(ended);
         ended.victim.flatMap(hosts::find).filter(node -> !node.isUp()).ifPresent(faults::start);
-        return FaultEvidence.of(ended.victim.isPresent(), ended.facts);
+        return FaultEvidence.of(!ended.facts.isEmpty(), ended.facts);
+    }
+
+    /** Looks at a step of a node. */
+    void stepped(SimNode node, Optional<Input> input, Step step) {
+        rareSteps.stepped(node, input, step);
     }
 
     /** Looks at the new events of a node. */
-    void check(SimNode node) {
-        List<EventRecord> fresh = node.takeFreshEvents();
-        if (!fresh.isEmpty()) {
-            armed.ifPresent(ambush -> fresh.stream()
-                    .filter(event -> isOccasion(ambush, node, event))
-                    .findFirst()
-                    .ifPresent(event -> timeline.execute(
-                            () -> strike(ambush, node, event.line().strip(), receiver(event.event())))));
-        }
+    void check(SimNode node, List<EventRecord> fresh) {
+        armed.ifPresent(ambush -> fresh.stream()
+                .filter(event -> isOccasion(ambush, node, event))
+                .findFirst()
+                .ifPresent(event ->
+                        timeline.execute(() -> strike(ambush, node, event.line().strip(), receiver(event.event())))));
     }
 
     private static boolean isOccasion(Armed ambush, SimNode node, EventRecord record) {
@@ -107,6 +116,7 @@ final class SimAmbush {
             case VICTORY, LATE_MESSAGE ->
                 record.event() instanceof RaftEvent.RoleChanged(var _, RoleName to) && to == RoleName.LEADER;
             case SNAPSHOT, CATCH_UP -> record.event() instanceof RaftEvent.SnapshotSending;
+            case RARE_STEP -> false;
             case HANDOVER -> record.event() instanceof RaftEvent.HandingOver && !ambush.handingOver;
             case OLD_LEADER ->
                 node.leads()
@@ -133,7 +143,8 @@ final class SimAmbush {
         ambush.facts.put(
                 "done",
                 switch (ambush.occasion) {
-                    case ELECTION, VICTORY, SNAPSHOT -> faults.kill(node).text();
+                    case ELECTION, VICTORY, SNAPSHOT, RARE_STEP ->
+                        faults.kill(node).text();
                     case OLD_LEADER -> replace(ambush, node);
                     case CATCH_UP -> isolate(node, receiver);
                     case LATE_MESSAGE -> restart(ambush, node);

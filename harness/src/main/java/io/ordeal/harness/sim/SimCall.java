@@ -17,6 +17,7 @@ final class SimCall {
     private final Consumer<SimCall> over;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private Optional<Reply.Head> head = Optional.empty();
+    private boolean begun;
     private boolean hungUp;
 
     /** @param over is called when the call has ended or was cancelled */
@@ -25,25 +26,31 @@ final class SimCall {
         this.over = over;
     }
 
+    /** Whether the node has sent a response, or the beginning of one. */
+    boolean hasBegun() {
+        return begun;
+    }
+
     void receive(Reply reply) {
+        begun = true;
         switch (reply) {
             case Reply.Whole(Response response) -> answer(response);
-            case Reply.Head begun -> begin(begun);
+            case Reply.Head first -> begin(first);
             case Reply.Part(byte[] bytes) -> {
                 body.writeBytes(bytes);
                 head.orElseThrow().listener().partSent();
             }
             case Reply.End() -> {
-                Response begun = head.orElseThrow().response();
-                answer(new Response(begun.status(), begun.headers(), body.toByteArray()));
+                Response first = head.orElseThrow().response();
+                answer(new Response(first.status(), first.headers(), body.toByteArray()));
             }
         }
     }
 
-    private void begin(Reply.Head begun) {
-        head = Optional.of(begun);
+    private void begin(Reply.Head first) {
+        head = Optional.of(first);
         if (hungUp) {
-            begun.listener().clientGone();
+            first.listener().clientGone();
         }
     }
 
@@ -63,7 +70,7 @@ final class SimCall {
     void hangUp() {
         hungUp = true;
         over.accept(this);
-        head.ifPresent(begun -> begun.listener().clientGone());
+        head.ifPresent(first -> first.listener().clientGone());
     }
 
     /** Fails the call, because the process has ended. */

@@ -260,6 +260,9 @@ final class SimDisk {
             if (batches.peek() == batch) {
                 batches.remove();
                 Optional<IOException> failure = perform(batch.writes());
+                if (failure.isPresent() && !health.isFailing()) {
+                    batches.clear(); // As with a real disk, nothing that was queued is written behind a gap.
+                }
                 if (!batches.isEmpty()) {
                     begin();
                 }

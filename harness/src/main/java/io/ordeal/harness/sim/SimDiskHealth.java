@@ -19,6 +19,7 @@ final class SimDiskHealth {
     }
 
     private Optional<String> error = Optional.empty();
+    private boolean failsOnce;
     private long slowNanos;
     private long failed;
     private long slowed;
@@ -32,17 +33,26 @@ final class SimDiskHealth {
         }
     }
 
+    /** Lets the next write fail, and only that one; or takes this back. */
+    void failOnce(boolean fails) {
+        failsOnce = fails;
+    }
+
     boolean isFailing() {
         return error.isPresent();
     }
 
     /** Returns whether it has no fault at all. */
     boolean isSound() {
-        return error.isEmpty() && slowNanos == 0;
+        return error.isEmpty() && !failsOnce && slowNanos == 0;
     }
 
     /** Returns the error of a write that ends now, and counts it. */
     Optional<IOException> failure() {
+        if (failsOnce) {
+            failsOnce = false;
+            return Optional.of(new Failure("Input/output error"));
+        }
         failed += error.isPresent() ? 1 : 0;
         return error.map(Failure::new);
     }

@@ -43,6 +43,7 @@ final class SimFaults {
             Timeline timeline,
             SimNetwork network,
             SimHosts hosts,
+            SimSettings settings,
             MembershipNemesis membership,
             DurabilityInvariant durability,
             RaftInvariants invariants,
@@ -53,7 +54,8 @@ final class SimFaults {
         this.durability = durability;
         this.invariants = invariants;
         this.disks = new SimDiskFaults(random, this);
-        this.ambush = new SimAmbush(timeline, network, hosts, this);
+        this.ambush = new SimAmbush(
+                timeline, network, hosts, this, new RareStepAmbush(timeline, network, hosts, this, settings, random));
         this.rollback = new SimRollback(timeline, network, hosts, durability, invariants, this);
     }
 
@@ -102,9 +104,9 @@ final class SimFaults {
         };
     }
 
-    /** Looks at the new events of a node: an ambush may wait for one of them. */
-    void checkAmbush(SimNode node) {
-        ambush.check(node);
+    /** Returns what has to learn of the steps and events of nodes. */
+    SimAmbush ambush() {
+        return ambush;
     }
 
     private List<NodeEffect> effects(SortedSet<NodeName> nodes, Function<SimNode, NodeEffect> fault) {

@@ -28,9 +28,6 @@ record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline tim
     /** Longest time in which a node learns of it once it is not isolated any more. */
     private static final Duration REMOVAL = Duration.ofSeconds(10);
 
-    /** Longest time in which a node answers any request, if only that it could not perform it. */
-    private static final Duration ANSWER = Duration.ofSeconds(8);
-
     private static final Duration POLL = Duration.ofMillis(10);
 
     static String peerUrl(String name) {
@@ -66,24 +63,13 @@ record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline tim
     private Optional<Response> exchange(NodeName node, Call call, Duration timeout) {
         var replies = new ArrayList<Reply>();
         SimNode host = hosts.named(node);
-        long begin = timeline.nanos();
-        long clock = host.clock().nanos();
         Runnable hangUp = host.call(SimWire.request(call), replies::add);
-        long end = begin + timeout.toNanos();
+        long end = timeline.nanos() + timeout.toNanos();
         Timeline.Cancellable alarm = timeline.schedule(timeout, () -> {});
         timeline.runUntil(() -> !replies.isEmpty() || timeline.nanos() >= end);
         alarm.cancel();
         if (replies.isEmpty()) {
             hangUp.run();
-            boolean late = timeout.compareTo(ANSWER) >= 0 && host.clock().nanos() - clock >= ANSWER.toNanos();
-            if (late
-                    && !host.isPaused()
-                    && host.runningSince() <= begin
-                    && host.disk().isSound()) {
-                cluster.invariants()
-                        .report("progress: %s has not answered %s %s for %s s"
-                                .formatted(node, call.method(), call.target(), timeout.toSeconds()));
-            }
         }
         return replies.stream()
                 .findFirst()

@@ -26,6 +26,9 @@ final class SimNetwork {
     /** Longest queue of a link. */
     private static final int LONGEST_QUEUE = 4096;
 
+    /** One in so many copies that are held back arrives at each occasion. */
+    private static final int RELEASED = 4;
+
     private final Timeline timeline;
     private final SimSettings settings;
     private final SplittableRandom random;
@@ -61,6 +64,9 @@ final class SimNetwork {
         /** When the latest of the messages arrives that keep their order. */
         private long latestArrival;
 
+        /** Lets a copy of an earlier message arrive, by the kind of the message. */
+        private final Map<Class<?>, Runnable> copies = new LinkedHashMap<>();
+
         Connection(NodeName from, NodeName to) {
             this.from = from;
             this.to = to;
@@ -80,9 +86,7 @@ final class SimNetwork {
      * @throws IllegalStateException if a node floods another, so that virtual time would hardly advance
      */
     void send(NodeName from, NodeName to, IntSupplier bytes, Runnable arrive) {
-        Connection connection = connections
-                .computeIfAbsent(from, _ -> new LinkedHashMap<>())
-                .computeIfAbsent(to, _ -> new Connection(from, to));
+        Connection connection = connection(from, to);
         if (connection.inFlight >= LONGEST_QUEUE) {
             throw new IllegalStateException(
                     "%s floods %s: %s messages are under way".formatted(from, to, connection.inFlight));
@@ -94,6 +98,40 @@ final class SimNetwork {
         deliver(connection, bytes, arrive);
         if (random.nextDouble() < settings.duplication()) {
             deliver(connection, bytes, arrive);
+        }
+    }
+
+    private Connection connection(NodeName from, NodeName to) {
+        return connections
+                .computeIfAbsent(from, _ -> new LinkedHashMap<>())
+                .computeIfAbsent(to, _ -> new Connection(from, to));
+    }
+
+    /**
+     * Holds back a copy of some messages, whether or not they arrive now. Each link has one of each kind, so that those of rare kinds
+     * stay for long.
+     */
+    void keep(NodeName from, NodeName to, Class<?> kind, IntSupplier bytes, Runnable arrive) {
+        if (settings.keptCopies() == 0) {
+            return;
+        }
+        Connection connection = connection(from, to);
+        if (!connection.copies.containsKey(kind) || random.nextInt(settings.keptCopies()) == 0) {
+            connection.copies.put(kind, () -> deliver(connection, bytes, arrive, delay()));
+        }
+    }
+
+    /** Lets some of the copies arrive that are held back for a node: it has just started, or has another role or leader. */
+    void release(NodeName to) {
+        for (Map<NodeName, Connection> outgoing : connections.values()) {
+            Connection connection = outgoing.get(to);
+            if (connection != null) {
+                for (Runnable copy : connection.copies.values()) {
+                    if (random.nextInt(RELEASED) == 0) {
+                        copy.run();
+                    }
+                }
+            }
         }
     }
 
@@ -178,6 +216,14 @@ final class SimNetwork {
         return !grudge.cuts(from, to) && !grudge.cuts(to, from) && !ambush.cuts(from, to) && !ambush.cuts(to, from);
     }
 
+    /** Whether no link is cut, delayed or impaired. */
+    boolean isUndisturbed() {
+        return grudge.equals(Grudge.NONE)
+                && ambush.equals(Grudge.NONE)
+                && delayedByAmbush.equals(Grudge.NONE)
+                && impaired.isEmpty();
+    }
+
     /** Replaces the links that an ambush cuts. A partition remains as it is. */
     void cutByAmbush(Grudge next) {
         ambush = next;
@@ -217,11 +263,13 @@ final class SimNetwork {
      * those in flight are lost. Returns the number of connections.
      */
     long disconnect(NodeName node) {
-        List<Connection> ended = connections.values().stream()
+        List<Connection> all = connections.values().stream()
                 .flatMap(each -> each.values().stream())
-                .filter(each -> each.open && (each.from.equals(node) || each.to.equals(node)))
+                .filter(each -> each.from.equals(node) || each.to.equals(node))
                 .sorted(Comparator.comparing((Connection each) -> each.from).thenComparing(each -> each.to))
                 .toList();
+        all.forEach(each -> each.copies.clear());
+        List<Connection> ended = all.stream().filter(each -> each.open).toList();
         ended.forEach(this::end);
         return ended.size();
     }

@@ -9,8 +9,10 @@ import io.ordeal.server.node.Node;
 import io.ordeal.server.node.NodeSettings;
 import io.ordeal.server.ports.Clock;
 import io.ordeal.server.ports.Network;
+import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
+import io.ordeal.server.raft.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,8 +36,7 @@ final class SimNode {
     private final SimDisk disk;
     private final SimClock clock;
     private final Network network;
-    private final Consumer<SimNode> afterEvent;
-    private final Consumer<String> onFailure;
+    private final Listener listener;
     private final List<EventRecord> events = new ArrayList<>();
 
     /** The number of events that {@link #takeFreshEvents} has returned. */
@@ -46,6 +47,19 @@ final class SimNode {
     private long starts;
     private long runningSince;
 
+    /** Follows what nodes do. */
+    interface Listener {
+
+        /** @param input empty for the first step of a process */
+        void stepped(SimNode node, Optional<Input> input, Step step);
+
+        /** The process of a node has handled an event, or has ended. */
+        void afterEvent(SimNode node);
+
+        /** A server has stopped, and no fault explains that. */
+        void failed(String why);
+    }
+
     SimNode(
             NodeName name,
             NodeSettings settings,
@@ -53,8 +67,7 @@ final class SimNode {
             SimSettings simulation,
             SplittableRandom random,
             Network network,
-            Consumer<SimNode> afterEvent,
-            Consumer<String> onFailure,
+            Listener listener,
             boolean syncs) {
         this.name = name;
         this.settings = settings;
@@ -64,8 +77,7 @@ final class SimNode {
         this.disk = new SimDisk(random.split(), syncs);
         this.clock = new SimClock(timeline);
         this.network = network;
-        this.afterEvent = afterEvent;
-        this.onFailure = onFailure;
+        this.listener = listener;
     }
 
     NodeName name() {
@@ -99,6 +111,11 @@ final class SimNode {
     /** Returns the id of its server in Raft. */
     NodeId id() {
         return settings.id();
+    }
+
+    /** Returns the number of events that its server has to keep for watches. */
+    int keptEvents() {
+        return settings.snapshots().events();
     }
 
     SimDisk disk() {
@@ -157,7 +174,12 @@ final class SimNode {
         runningSince = timeline.nanos();
         trace("starts");
         var fresh = new ServerProcess();
-        trace.ifPresent(fresh.node::observe);
+        fresh.node.observe((input, step) -> {
+            if (trace.isPresent()) {
+                trace.get().stepped(input, step);
+            }
+            listener.stepped(this, input, step);
+        });
         process = fresh;
         try {
             fresh.node.start();
@@ -195,7 +217,7 @@ final class SimNode {
             trace("ends");
             dying.node.stop();
             dying.calls.forEach(SimCall::lose);
-            afterEvent.accept(this);
+            listener.afterEvent(this);
         }
     }
 
@@ -232,8 +254,29 @@ final class SimNode {
                 trace.map(follower -> follower.call(request, answer)).orElse(answer);
         var call = new SimCall(answered, running.calls::remove);
         running.calls.add(call);
-        running.run(true, node -> node.clients().handle(request, call::receive));
+        running.run(true, node -> {
+            running.asked.add(new Asked(request, call, clock.nanos()));
+            node.clients().handle(request, call::receive);
+        });
         return () -> running.run(true, _ -> call.hangUp());
+    }
+
+    /**
+     * A request that the server has got.
+     *
+     * @param nanos when, by the clock of the node
+     */
+    record Asked(Request request, SimCall call, long nanos) {}
+
+    /** Returns the oldest request to which the server has not begun to answer, whether or not its client still waits. */
+    Optional<Asked> unanswered() {
+        ServerProcess running = process;
+        while (running != null
+                && !running.asked.isEmpty()
+                && running.asked.element().call().hasBegun()) {
+            running.asked.remove();
+        }
+        return Optional.ofNullable(running == null ? null : running.asked.peek());
     }
 
     /** An event that waits for the end of a pause. */
@@ -242,6 +285,7 @@ final class SimNode {
     private final class ServerProcess implements Clock {
         private final Node node;
         private final List<SimCall> calls = new ArrayList<>();
+        private final ArrayDeque<Asked> asked = new ArrayDeque<>();
         private final ArrayDeque<Frozen> frozen = new ArrayDeque<>();
         private boolean paused;
 
@@ -286,7 +330,7 @@ final class SimNode {
 
         private void settle() {
             node.clients().flush();
-            afterEvent.accept(SimNode.this);
+            listener.afterEvent(SimNode.this);
             if (running() && node.raft() == null) {
                 end();
                 disk.abandon();
@@ -330,7 +374,7 @@ final class SimNode {
         /** Reports a failure of the server, unless a disk fault explains it. */
         private void failed(Throwable cause) {
             if (!(cause instanceof SimDiskHealth.Failure)) {
-                onFailure.accept(name + " stopped by itself: " + cause);
+                listener.failed(name + " stopped by itself: " + cause);
             }
         }
 

@@ -1,5 +1,6 @@
 package io.ordeal.harness.sim;
 
+import io.ordeal.server.keys.EventHistory;
 import io.ordeal.server.node.SnapshotSettings;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -17,7 +18,8 @@ import java.util.SplittableRandom;
  * @param loss share of messages between nodes that are lost
  * @param duplication share of messages between nodes that arrive twice
  * @param sync usual time to make a batch durable
- * @param snapshots when they are taken, and how they are sent
+ * @param snapshots when they are taken, how they are sent, and how many events they have
+ * @param keptCopies one in so many messages of a kind replaces the copy that {@linkplain SimNetwork#keep arrives late}; 0 if none does
  */
 record SimSettings(
         Duration heartbeat,
@@ -29,7 +31,8 @@ record SimSettings(
         double loss,
         double duplication,
         Duration sync,
-        SnapshotSettings snapshots) {
+        SnapshotSettings snapshots,
+        int keptCopies) {
 
     /** Log size that triggers a snapshot even if the number of entries does not. */
     private static final long LOG_BYTES = 20_000;
@@ -44,13 +47,14 @@ record SimSettings(
         double loss = pick(random, 0, 0, 1, 3) / 100.0;
         double duplication = pick(random, 0, 0, 1, 3) / 100.0;
         Duration sync = Duration.ofNanos(random.nextLong(100_000, 8_000_000));
-        var snapshots = new SnapshotSettings(
-                pick(random, 2, 5, 20, 100, 1000),
-                LOG_BYTES,
-                pick(random, 0, 0, 2, 20),
-                pick(random, 2_000, 8_000, 40_000));
+        int everyEntries = pick(random, 2, 5, 20, 100, 1000);
+        int retainedEntries = pick(random, 0, 0, 2, 20);
+        int chunkBytes = pick(random, 2_000, 8_000, 40_000);
         // In some simulations messages arrive after the next elections, or after the node has started again.
         long longest = random.nextInt(4) == 0 ? random.nextLong(100, 2500) : lateness;
+        int events = pick(random, 20, 20, 100, EventHistory.CAPACITY);
+        // A snapshot with few events is to have several chunks, too.
+        int chunk = events == EventHistory.CAPACITY ? chunkBytes : chunkBytes / 4;
         return new SimSettings(
                 heartbeat,
                 Duration.ofMillis(election),
@@ -61,7 +65,8 @@ record SimSettings(
                 loss,
                 duplication,
                 sync,
-                snapshots);
+                new SnapshotSettings(everyEntries, LOG_BYTES, retainedEntries, chunk, events),
+                pick(random, 0, 0, 0, 1, 10, 200));
     }
 
     private static int pick(SplittableRandom random, int... choices) {

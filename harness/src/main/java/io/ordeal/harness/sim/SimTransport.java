@@ -61,8 +61,9 @@ record SimTransport(
             SimNode target = hosts.find(to).orElse(null);
             if (target != null) {
                 IntSupplier bytes = () -> MessageCodec.encode(message).length;
-                network.send(
-                        from, target.name(), bytes, () -> target.run(server -> server.receive(sender.id(), message)));
+                Runnable arrive = () -> target.run(server -> server.receive(sender.id(), message));
+                network.send(from, target.name(), bytes, arrive);
+                network.keep(from, target.name(), message.getClass(), bytes, arrive);
             }
         }
 

@@ -6,17 +6,21 @@ import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Wire;
+import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
+import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.node.MemberAttributes;
 import io.ordeal.server.node.NodeSettings;
 import io.ordeal.server.raft.Configuration;
+import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
+import io.ordeal.server.raft.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +39,22 @@ import java.util.stream.IntStream;
  * same run. Killing a node simulates a power failure, which may lose writes that were not synced.
  */
 public final class SimulatedCluster implements HttpCluster {
+
+    /** Longest time between two requests of the monitor. */
+    private static final Duration MONITOR = Duration.ofMillis(400);
+
+    /** What it asks for. */
+    private static final List<String> STATUS = List.of(
+            "/health",
+            "/health",
+            "/health",
+            "/version",
+            "/v2/members",
+            "/v2/machines",
+            "/v2/leader",
+            "/v2/stats/self",
+            "/v2/stats/leader",
+            "/v2/stats/store");
 
     private final Timeline timeline;
     private final SimNetwork network;
@@ -77,7 +97,8 @@ public final class SimulatedCluster implements HttpCluster {
         this.initialNodes = hosts.all().stream().map(SimNode::name).toList();
         this.random = random.split();
         var membership = new MembershipNemesis(new SimHostProvisioner(this, hosts, timeline), Duration.ofSeconds(15));
-        this.faults = new SimFaults(timeline, network, hosts, membership, durability, invariants, random.split());
+        this.faults =
+                new SimFaults(timeline, network, hosts, settings, membership, durability, invariants, random.split());
     }
 
     private SimNode host(NodeName name, NodeId id, List<NodeSettings.Member> members, SplittableRandom random) {
@@ -102,27 +123,66 @@ public final class SimulatedCluster implements HttpCluster {
                 settings,
                 random,
                 transport.of(name),
-                this::afterEvent,
-                invariants::report,
+                new Checks(),
                 !shortcuts.contains(Shortcut.NO_FSYNC));
         traced.filter(followed -> followed.node().equals(name))
                 .ifPresent(followed -> node.trace(new NodeTrace(followed, timeline)));
         return node;
     }
 
-    /** Checks a node after each of its events. */
-    private void afterEvent(SimNode node) {
-        if (node.isUp()) {
+    /** Checks a node after each of its events, and tells the faults that wait for one. */
+    private final class Checks implements SimNode.Listener {
+
+        @Override
+        public void stepped(SimNode node, Optional<Input> input, Step step) {
+            faults.ambush().stepped(node, input, step);
+        }
+
+        @Override
+        public void afterEvent(SimNode node) {
+            if (!node.isUp()) {
+                transport.ended(node);
+                return;
+            }
             invariants.check(node);
             RaftState raft = node.raft();
             if (raft != null) {
                 durability.committed(raft, hosts).ifPresent(invariants::report);
                 progress.violation(timeline.nanos()).ifPresent(invariants::report);
             }
-            faults.checkAmbush(node);
-        } else {
-            transport.ended(node);
+            List<EventRecord> fresh = node.takeFreshEvents();
+            if (!fresh.isEmpty()) {
+                faults.ambush().check(node, fresh);
+                if (fresh.stream().anyMatch(SimulatedCluster::isNewBeginning)) {
+                    network.release(node.name());
+                }
+            }
         }
+
+        @Override
+        public void failed(String why) {
+            invariants.report(why);
+        }
+    }
+
+    /** Whether a node may take old messages for new ones after this event. */
+    private static boolean isNewBeginning(EventRecord record) {
+        return record.event() instanceof RaftEvent.Started
+                || record.event() instanceof RaftEvent.RoleChanged
+                || record.event() instanceof RaftEvent.LeaderKnown
+                || record.event() instanceof RaftEvent.SnapshotInstalled;
+    }
+
+    /** Asks a node about itself now and then, as the tools of an operator do. It has to answer, and must not be healthy without a majority. */
+    private void monitor(SplittableRandom choices) {
+        timeline.schedule(Duration.ofNanos(choices.nextLong(MONITOR.toNanos())), () -> {
+            List<NodeName> members = nodes();
+            if (!members.isEmpty()) {
+                connect(members.get(choices.nextInt(members.size())))
+                        .send(new Call("GET", STATUS.get(choices.nextInt(STATUS.size())), ""), _ -> {});
+            }
+            monitor(choices);
+        });
     }
 
     /** Starts a node that is not a member yet. Clients and faults do not know it before it is one. */
@@ -149,6 +209,7 @@ public final class SimulatedCluster implements HttpCluster {
                 throw new IllegalStateException(why);
             });
         }
+        cluster.monitor(cluster.random.split());
         return cluster;
     }
 

@@ -31,7 +31,7 @@ record FaultMix(List<FaultPackage> packages, double density) {
             new Some(),
             new Alone(FaultPackages.MEMBER),
             new Alone(FaultPackages.AMBUSH),
-            new Alone(FaultPackages.CLOCK),
+            new Both(FaultPackages.AMBUSH, FaultPackages.MEMBER),
             new PartitionAndAnother(),
             new Alone(FaultPackages.PARTITION),
             new Alone(FaultPackages.IMPAIR));
@@ -39,6 +39,8 @@ record FaultMix(List<FaultPackage> packages, double density) {
     private sealed interface Kind {}
 
     private record Alone(FaultPackage faults) implements Kind {}
+
+    private record Both(FaultPackage one, FaultPackage other) implements Kind {}
 
     private record PartitionAndAnother() implements Kind {}
 
@@ -55,6 +57,10 @@ record FaultMix(List<FaultPackage> packages, double density) {
         return switch (KINDS.get((int) Math.floorMod(seed, (long) KINDS.size()))) {
             case Alone(FaultPackage faults) ->
                 new FaultMix(List.of(from.contains(faults) ? faults : drawn), pick(random, 0, 0.2, 0.5, 1, 1, 2, 2));
+            case Both(FaultPackage one, FaultPackage other) ->
+                new FaultMix(
+                        from.contains(one) && from.contains(other) ? List.of(one, other) : List.of(drawn),
+                        pick(random, 1, 2));
             case PartitionAndAnother() ->
                 new FaultMix(
                         from.stream()

@@ -73,6 +73,21 @@ class SimulatedFaultsTest extends FaultContract {
         assertAmbushWas("handing-over", "received nothing");
     }
 
+    @Test
+    void rareStepsAreStruckAgainAndAgain() {
+        tested.inject("ambush rare-step");
+        tested.sleep(Duration.ofSeconds(1));
+        tested.inject("kill leader");
+        tested.sleep(Duration.ofSeconds(3));
+        tested.inject("start");
+        tested.sleep(Duration.ofSeconds(3));
+        InjectionResult disarmed = tested.inject("disarm");
+        assertThat((Long) disarmed.evidence().facts().get("strikes")).isGreaterThan(3);
+        assertThat(tested.observe().down()).isEmpty();
+        assertThat(tested.observe().paused()).isEmpty();
+        tested.assertHealthy(Duration.ofSeconds(30), disarmed.toString());
+    }
+
     private void assertAmbushWas(String event, String done) {
         tested.sleep(Duration.ofSeconds(1));
         tested.inject("start");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.server.api.Request;
 import io.ordeal.server.node.SnapshotSettings;
 import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
@@ -41,7 +42,8 @@ class ProgressInvariantTest {
                 drawn.loss(),
                 drawn.duplication(),
                 drawn.sync(),
-                new SnapshotSettings(everyEntries, 1000, 0, 1000));
+                new SnapshotSettings(everyEntries, 1000, 0, 1000),
+                0);
         var network = new SimNetwork(cluster.timeline(), settings, new SplittableRandom(1));
         network.cut(grudge);
         var invariant = new ProgressInvariant(network, cluster.hosts(), settings);
@@ -64,6 +66,20 @@ class ProgressInvariantTest {
                         Grudge.isolating(leader, client.followers().subList(0, 1)),
                         1000))
                 .isEmpty();
+    }
+
+    /** A paused node stands for one that forgets a request; in a run, it is not asked. */
+    @Test
+    void everyRequestIsAnswered() {
+        SimNode node = cluster.hosts().named(leader);
+        node.call(Request.of("GET", "/v2/keys/a?quorum=true"), _ -> {});
+        assertThat(ProgressInvariant.unanswered(node)).isEmpty();
+        node.pause();
+        client.sleep(Duration.ofSeconds(9));
+        assertThat(ProgressInvariant.unanswered(node)).contains("has not answered GET /v2/keys/a?quorum=true for 8 s");
+        node.resume();
+        client.sleep(Duration.ofSeconds(1));
+        assertThat(ProgressInvariant.unanswered(node)).isEmpty();
     }
 
     @Test

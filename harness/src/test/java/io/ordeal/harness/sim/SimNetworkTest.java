@@ -46,7 +46,8 @@ class SimNetworkTest {
                 0,
                 0,
                 Duration.ofMillis(1),
-                new SnapshotSettings(100, 20_000, 0, 8_000));
+                new SnapshotSettings(100, 20_000, 0, 8_000),
+                1);
     }
 
     private List<Arrival> sent(NodeName from, NodeName to) {
@@ -103,6 +104,29 @@ class SimNetworkTest {
         FaultEvidence evidence = network.calm();
         assertThat(evidence.tookEffect()).isEqualTo(impairments.length > 0);
         return evidence;
+    }
+
+    /** Returns what arrives when a node has had many occasions for it. */
+    private List<String> late(List<String> arrived) {
+        IntStream.range(0, MESSAGES).forEach(_ -> network.release(B));
+        while (timeline.step()) {
+            // until nothing is left to arrive
+        }
+        List<String> kinds = arrived.stream().distinct().toList();
+        arrived.clear();
+        return kinds;
+    }
+
+    @Test
+    void oneCopyOfEachKindArrivesLateUntilItsConnectionEnds() {
+        var arrived = new ArrayList<String>();
+        network.keep(A, B, String.class, () -> BYTES, () -> arrived.add("replaced"));
+        network.keep(A, B, String.class, () -> BYTES, () -> arrived.add("latest"));
+        network.keep(A, B, Long.class, () -> BYTES, () -> arrived.add("of another kind"));
+        network.keep(A, C, Long.class, () -> BYTES, () -> arrived.add("for another node"));
+        assertThat(late(arrived)).containsExactlyInAnyOrder("latest", "of another kind");
+        network.disconnect(A);
+        assertThat(late(arrived)).isEmpty();
     }
 
     @Test

@@ -52,8 +52,14 @@ class WatchTest {
             "PUT /_h/x value=7",
             "PUT /b value=8&prevValue=2");
 
+    /** Those whose servers keep all events of a run. */
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 12L * Integer.getInteger("ordeal.scale", 1));
+        return LongStream.iterate(1, seed -> seed + 1)
+                .filter(seed -> SimSettings.draw(new SplittableRandom(seed).split())
+                                .snapshots()
+                                .events()
+                        == EventHistory.CAPACITY)
+                .limit(12L * Integer.getInteger("ordeal.scale", 1));
     }
 
     @ParameterizedTest

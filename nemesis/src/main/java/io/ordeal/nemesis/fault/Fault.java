@@ -174,7 +174,12 @@ public sealed interface Fault {
          * A leader hands its leadership over: it receives nothing for a moment, so that it does not learn that it was replaced. Then
          * the next leader hands over to it, and so on; what it has not received arrives when it leads again.
          */
-        HANDOVER
+        HANDOVER,
+        /**
+         * A node does what nodes seldom do, such as storing a snapshot or truncating its log: it is harmed for a moment. In a simulation that
+         * happens again and again, in various ways.
+         */
+        RARE_STEP
     }
 
     /** Returns the fault that heals this one; empty for a heal, and for a fault that is over at once. */

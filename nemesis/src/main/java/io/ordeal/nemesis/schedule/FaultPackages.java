@@ -96,7 +96,9 @@ public final class FaultPackages {
                     new WeightedFault(new Ambush(Occasion.OLD_LEADER), 8),
                     new WeightedFault(new Ambush(Occasion.CATCH_UP), 1, new Kill(ONE)),
                     new WeightedFault(new Ambush(Occasion.LATE_MESSAGE), 1, new Kill(LEADER)),
-                    new WeightedFault(new Ambush(Occasion.HANDOVER), 2, new Transfer(ONE))),
+                    new WeightedFault(new Ambush(Occasion.HANDOVER), 2, new Transfer(ONE)),
+                    new WeightedFault(new Ambush(Occasion.RARE_STEP), 6),
+                    new WeightedFault(new Ambush(Occasion.RARE_STEP), 3, new Kill(ONE))),
             new Timing(Duration.ofSeconds(4), Duration.ofSeconds(4), Duration.ofSeconds(1)));
 
     public static final FaultPackage PAUSE = new FaultPackage(
