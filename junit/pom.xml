@@ -189,7 +189,8 @@
         <configuration>
           <!-- They mostly wait. -->
           <forkCount>3</forkCount>
-          <runOrder>alphabetical</runOrder>
+          <!-- RedisTypesIT, which waits longest, begins early. -->
+          <runOrder>reversealphabetical</runOrder>
           <properties>
             <!-- For classes that say so. -->
             <configurationParameters>
