@@ -57,6 +57,7 @@ class EarlierEntriesTest {
         "clock n1 drift 200%, kill one, false",
         "clock leader jump +5s, start, true",
         "ambush late-message, clock n1 jump -5s, true",
+        "ambush rare-step, clock n1 jump -5s, true",
         "partition halves, start, false"
     })
     void onlySomeFaultsExplainAnElementThatIsGoneEarly(String first, String second, boolean explained) {

@@ -222,7 +222,7 @@ public sealed interface Fault {
     default boolean startsNodes() {
         return switch (this) {
             case Start _, Disarm _, RepairDisks _, Grow _, Shrink _, Replace _, RestoreMembers _, OfVersions _ -> true;
-            case Ambush(Occasion occasion) -> occasion == Occasion.LATE_MESSAGE;
+            case Ambush(Occasion occasion) -> occasion == Occasion.LATE_MESSAGE || occasion == Occasion.RARE_STEP;
             case FailDisks(var _, DiskFault disk) -> !(disk instanceof DiskFault.Lasting);
             case Partition _, Heal _, Kill _, Terminate _, Pause _, Resume _, Impair _, Calm _, Disconnect _ -> false;
             case SkewClocks _, ResetClocks _, Transfer _ -> false;
