@@ -6,36 +6,46 @@ import io.ordeal.histories.op.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Operations of one thread, one after the other. Each is repeated until it succeeds, and the next one can depend on its result.
  *
- * @param links the operations that are left; each is made from the result of the one before, which is null for the first
- * @param result of the operation before
+ * @param links each operation is made from the result of the one before, which is null for the first
+ * @param inVain whether an operation has succeeded without showing anything, so that the one before it has to be repeated, too
+ * @param position that of the next operation
+ * @param result of the latest operation that has succeeded
  * @param due earliest time of the next operation
  */
 public record Chain(
         List<Function<@Nullable Object, Repeat>> links,
+        Predicate<Completion> inVain,
+        int position,
         @Nullable Object result,
-        long due) implements Generator {
+        long due)
+        implements Generator {
 
     /** Pause between two attempts. */
     private static final Duration RETRY = Duration.ofMillis(100);
 
     public Chain(List<Function<@Nullable Object, Repeat>> links) {
-        this(links, null, 0);
+        this(links, _ -> false);
+    }
+
+    public Chain(List<Function<@Nullable Object, Repeat>> links, Predicate<Completion> inVain) {
+        this(links, inVain, 0, null, 0);
     }
 
     @Override
     public Next next(Context context) {
-        if (links.isEmpty()) {
+        if (position == links.size()) {
             return new Next.Done();
         }
         if (!context.idle()) {
             return new Next.Pending(this);
         }
-        Repeat operation = links.getFirst().apply(result);
+        Repeat operation = links.get(position).apply(result);
         return new Next.Emit(
                 new Op(Math.max(due, context.now()), context.free().getFirst(), operation.f(), operation.value()),
                 this);
@@ -43,11 +53,15 @@ public record Chain(
 
     @Override
     public Generator update(Context context, Event event) {
-        if (links.isEmpty() || !(event instanceof Completion completion)) {
+        if (position == links.size() || !(event instanceof Completion completion)) {
             return this;
         }
-        return completion.outcome() == Outcome.OK
-                ? new Chain(links.subList(1, links.size()), completion.value(), due)
-                : new Chain(links, result, context.now() + RETRY.toNanos());
+        long later = context.now() + RETRY.toNanos();
+        if (completion.outcome() != Outcome.OK) {
+            return new Chain(links, inVain, position, result, later);
+        }
+        return inVain.test(completion)
+                ? new Chain(links, inVain, position - 1, null, later)
+                : new Chain(links, inVain, position + 1, completion.value(), due);
     }
 }

@@ -8,12 +8,14 @@ import io.ordeal.harness.generate.Repeat;
 import io.ordeal.harness.generate.Stagger;
 import io.ordeal.harness.generate.UntilOk;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.op.Event.Completion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,11 @@ interface RecoveryRequest {
 
     /** Every client performs some operations on one key, one after the other. Together they do so with every key. */
     static Generator dividingKeys(List<String> keys, int clients, Link... operations) {
+        return dividingKeys(keys, clients, _ -> false, operations);
+    }
+
+    /** @param inVain as for a {@link Chain} */
+    static Generator dividingKeys(List<String> keys, int clients, Predicate<Completion> inVain, Link... operations) {
         return EachThread.of(thread -> {
             var links = new ArrayList<Function<@Nullable Object, Repeat>>();
             for (int first = 0; first < keys.size(); first += clients) {
@@ -96,7 +103,7 @@ interface RecoveryRequest {
                     links.add(before -> operation.of(keys.get(number % keys.size()), element(number), before));
                 }
             }
-            return new Chain(links);
+            return new Chain(links, inVain);
         });
     }
 }

@@ -65,12 +65,13 @@ public final class WatchWorkload extends NamedWorkload {
                 List.of());
     }
 
-    /** Every client writes, and then sees its write. Together they do so for every key. */
+    /** Every client writes, and then sees its write; if the store no longer has that, it writes again. Together they do so for every key. */
     @Override
     public Generator recovery(TestPlan plan) {
         return RecoveryRequest.dividingKeys(
                 keys(plan),
                 plan.concurrency(),
+                end -> List.of().equals(KeyedValue.of(end.value()).value()),
                 (key, value, _) -> new KeyedValue(key, value).repeat("write"),
                 (key, _, written) ->
                         new KeyedValue(key, KeyedValue.of(written).parts().getFirst()).repeat("watch"));

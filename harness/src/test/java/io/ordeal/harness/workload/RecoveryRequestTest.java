@@ -8,10 +8,13 @@ import io.ordeal.harness.client.HttpCalls.Step;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Simulated;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,19 @@ class RecoveryRequestTest {
     @Test
     void clientsDoNotWaitForEachOtherWhereANodeMayStayAway() {
         assertThat(recovery(false)).doesNotStartWith("read ".repeat(3 * (2 + 2)));
+    }
+
+    @Test
+    void watcherWhoseEventIsGoneWritesAgain() {
+        TestPlan plan = TestPlan.builder().keys(1).concurrency(1).build();
+        var results = new ArrayDeque<Object>(
+                List.of(List.of(5L, -1L), List.of(), List.of(9L, -1L), List.of(List.of(9L, -1L))));
+        List<Event> events = Simulated.answering(
+                1, value -> KeyedValue.of(value).with(results.remove()).pair(), new WatchWorkload().recovery(plan));
+        assertThat(events)
+                .filteredOn(Invocation.class::isInstance)
+                .extracting(Event::f)
+                .containsExactly("write", "watch", "write", "watch");
     }
 
     /** Returns the functions that three clients invoke on two registers and two sets. */
