@@ -85,7 +85,7 @@ class ReleasedProgramsTest {
     @Test
     void seriesCountsItsRuns() throws IOException {
         List<EndedRun> ended = Collections.synchronizedList(new ArrayList<>());
-        var series = new RunSeries(ReleasedProgramsTest::plan, 2, store, (soFar, run) -> {
+        var series = new RunSeries(seed -> plan(seed).toBuilder().shortcuts().build(), 2, store, (soFar, run) -> {
             ended.add(run);
             return soFar.runs() == 0 ? Kept.ALL : Kept.NOTHING;
         });
