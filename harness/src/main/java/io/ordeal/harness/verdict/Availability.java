@@ -310,7 +310,7 @@ final class Availability {
                     long from = Math.max(operation.invocation().time(), served.getOrDefault(group, 0L));
                     Outage outage = current.computeIfAbsent(group, _ -> new Outage(from));
                     outage.add(tried(side, operation), node.orElseThrow(), operation.process() % plan.concurrency());
-                    if (isTooLong(outage, group, begin)) {
+                    if (isTooLong(outage, begin)) {
                         found.put(group, outage);
                     }
                 }
@@ -357,9 +357,8 @@ final class Availability {
         return limits.beginOn(side, settled);
     }
 
-    private boolean isTooLong(Outage outage, String group, long begin) {
-        boolean whole = group.equals(READS) || group.equals(CHANGES);
-        return outage.attempts >= (whole ? MIN_ATTEMPTS : MIN_ATTEMPTS_AT_NODE)
+    private boolean isTooLong(Outage outage, long begin) {
+        return outage.attempts >= (outage.nodes.size() > 1 ? MIN_ATTEMPTS : MIN_ATTEMPTS_AT_NODE)
                 && outage.until - Math.max(outage.from, begin)
                         >= limits.silence().toNanos();
     }
