@@ -14,6 +14,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.ref.Cleaner;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -142,6 +143,7 @@ class ProgramSimulationTest {
         for (int i = 0; i < 5; i++) {
             System.out.println("collected " + run(1, Files.createTempDirectory("simulation"), "dropHttpClients"));
         }
+        run(1, folder, "dropCleaned");
         int races = 0;
         for (long seed = 1; seed <= SEEDS_FOR_RACES; seed++) {
             try {
@@ -203,6 +205,14 @@ class ProgramSimulationTest {
                 }
                 Thread.sleep(100);
             }
+        }
+
+        /** A cleaner would act at a time that the collector chooses. */
+        void dropCleaned() {
+            var cleaned = new AtomicInteger();
+            Cleaner.create().register(new Object(), cleaned::incrementAndGet);
+            IntStream.range(0, 5).forEach(_ -> System.gc());
+            assertThat(cleaned).hasValue(0);
         }
 
         /** Two threads look whether something is taken, and then take it. */

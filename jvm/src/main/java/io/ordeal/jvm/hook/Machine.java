@@ -31,7 +31,7 @@ public final class Machine {
 
     private static int patience = PATIENCE;
 
-    private static @Nullable Simulator simulator;
+    private static volatile @Nullable Simulator simulator;
 
     /** What programs may no longer use, but the JDK looks whether it is there. */
     private static final List<Object> KEPT = new ArrayList<>();
@@ -140,6 +140,13 @@ public final class Machine {
         }
         KEPT.add(object);
         return null;
+    }
+
+    /** Replaces what a cleaner does with an object that was collected. During a simulation that is left out, since the collector decides when. */
+    public static void clean(Cleaner.Cleanable collected) {
+        if (simulator == null) {
+            collected.clean();
+        }
     }
 
     static void ended(ProgramThread thread, @Nullable Throwable thrown) {

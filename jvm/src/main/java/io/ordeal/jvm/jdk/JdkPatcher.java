@@ -108,6 +108,13 @@ final class JdkPatcher {
                             code,
                             "register",
                             "(Ljava/lang/ref/Cleaner;Ljava/lang/Object;Ljava/lang/Runnable;)Ljava/lang/ref/Cleaner$Cleanable;")),
+            // Its thread must not take the monitor of its list, for which a thread of a program would then wait.
+            "jdk/internal/ref/CleanerImpl",
+            Map.of(
+                    "java/lang/ref/Cleaner$Cleanable.clean",
+                    (code, _) -> hook(code, "clean", "(Ljava/lang/ref/Cleaner$Cleanable;)V"),
+                    "jdk/internal/ref/CleanerImpl$CleanableList.isEmpty",
+                    (code, _) -> code.pop().iconst_0()),
             "java/lang/invoke/MethodType",
             Map.of("java/lang/Object.hashCode", (code, _) -> hook(code, "hashCode", "(Ljava/lang/Object;)I")),
             "java/lang/Thread",
