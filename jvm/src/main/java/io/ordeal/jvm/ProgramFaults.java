@@ -43,6 +43,9 @@ final class ProgramFaults {
         this.nodes = nodes;
         this.simulation = nodes.simulation();
         this.powerFailures = powerFailures;
+        if (powerFailures) {
+            simulation.disk().expectPowerFailures();
+        }
     }
 
     FaultEvidence inject(Fault fault) {

@@ -75,9 +75,11 @@ class ProgramSimulationTest {
     void killedNodeLosesOnlyWhatItHasNotSynced() {
         assertThat(printed("disk"))
                 .hasSize(20)
-                .allMatch(text -> text.startsWith("synced"))
+                .allMatch(text -> text.startsWith("synced") && "synced()()()".startsWith(text))
                 .anyMatch(text -> text.equals("synced"))
-                .anyMatch(text -> text.length() > "synced".length());
+                .anyMatch(text -> text.endsWith(")"))
+                .as("torn writes")
+                .anyMatch(text -> text.endsWith("("));
     }
 
     @Test
@@ -98,7 +100,7 @@ class ProgramSimulationTest {
                 log.write(ByteBuffer.wrap("synced".getBytes(UTF_8)));
                 log.force(false);
                 for (int i = 0; i < 3; i++) {
-                    log.write(ByteBuffer.wrap(new byte[] {'+'}));
+                    log.write(ByteBuffer.wrap(new byte[] {'(', ')'}));
                 }
                 try (var listener = new ServerSocket(80)) {
                     while (true) {

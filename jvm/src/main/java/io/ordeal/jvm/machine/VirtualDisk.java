@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class VirtualDisk {
 
     private static final int APPENDS = 02000;
+    private static final int LONGEST_SYNC_NANOS = 8_000_000;
     private static final Failing WORKS = new Failing(false, false, 0);
 
     private final ProgramSimulation simulation;
@@ -30,8 +32,26 @@ public final class VirtualDisk {
     private final SortedMap<String, Failing> failing = new TreeMap<>();
     private final SortedMap<String, Long> failures = new TreeMap<>();
 
-    /** What a write has replaced: bytes from an offset on, and the length of the file. */
-    private record Undo(long offset, byte[] bytes, long length) {}
+    private boolean syncsTakeTime;
+
+    /**
+     * What a write has replaced: bytes from an offset on, and the length of the file.
+     *
+     * @param written the number of its own bytes; {@link Long#MAX_VALUE} for other changes of a file
+     */
+    private record Undo(long offset, byte[] bytes, long length, long written) {
+
+        /** Only what goes behind the data of a file is torn: programs may rely on a small block being replaced as a whole. */
+        boolean canBeTorn() {
+            return written > 1 && written < Long.MAX_VALUE && Arrays.equals(bytes, new byte[bytes.length]);
+        }
+
+        /** Returns what undoes all but its first bytes. */
+        Undo after(long kept) {
+            byte[] rest = Arrays.copyOfRange(bytes, (int) Math.min(kept, bytes.length), bytes.length);
+            return new Undo(offset + kept, rest, Math.max(length, offset + kept), written - kept);
+        }
+    }
 
     /**
      * How a disk fails.
@@ -67,6 +87,11 @@ public final class VirtualDisk {
     /** Returns the folder of a host's files. */
     public Path of(String host) {
         return folder.resolve(host);
+    }
+
+    /** Lets each sync take some milliseconds from now on, in which the power may fail. */
+    public void expectPowerFailures() {
+        syncsTakeTime = true;
     }
 
     /** Lets the disk of a host fail. */
@@ -128,6 +153,9 @@ public final class VirtualDisk {
             return;
         }
         tell("syncs", file);
+        if (syncsTakeTime) {
+            simulation.sleep(simulation.random().nextInt(LONGEST_SYNC_NANOS));
+        }
         Failing how = failing();
         if (how.syncNanos > 0) {
             failed();
@@ -145,11 +173,11 @@ public final class VirtualDisk {
             var old = new byte[(int) Math.max(0, Math.min(length, file.length() - offset))];
             file.seek(offset);
             file.readFully(old);
-            unsynced.computeIfAbsent(path, _ -> new ArrayList<>()).add(new Undo(offset, old, file.length()));
+            unsynced.computeIfAbsent(path, _ -> new ArrayList<>()).add(new Undo(offset, old, file.length(), length));
         }
     }
 
-    /** Loses some of the last writes to each file of a host. */
+    /** Loses some of the last writes to each file of a host; of the first of these, the beginning may stay. */
     public Loss lose(String host) {
         int lost = 0;
         int all = 0;
@@ -158,6 +186,12 @@ public final class VirtualDisk {
                 unsynced.remove(file.getKey());
                 List<Undo> writes = file.getValue();
                 int kept = simulation.random().nextInt(writes.size() + 1);
+                if (kept < writes.size()
+                        && writes.get(kept).canBeTorn()
+                        && simulation.random().nextBoolean()) {
+                    Undo first = writes.get(kept);
+                    writes.set(kept, first.after(simulation.random().nextLong(1, first.written)));
+                }
                 undo(file.getKey(), writes.subList(kept, writes.size()).reversed());
                 lost += writes.size() - kept;
                 all += writes.size();
