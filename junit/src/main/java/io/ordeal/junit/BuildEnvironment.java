@@ -18,6 +18,7 @@ import org.testcontainers.containers.GenericContainer;
 final class BuildEnvironment {
 
     static final String SCHEDULE = "ordeal.schedule";
+    static final String STORE = "ordeal.store";
 
     private BuildEnvironment() {}
 
@@ -48,7 +49,7 @@ final class BuildEnvironment {
      * may be any.
      */
     static Path store() {
-        String given = System.getProperty("ordeal.store");
+        String given = System.getProperty(STORE);
         if (given != null) {
             return Path.of(given).toAbsolutePath();
         }

@@ -3,6 +3,7 @@ package io.ordeal.junit;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.UserTest;
+import io.ordeal.harness.store.RunFolder;
 import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.Decisions;
 import io.ordeal.jvm.machine.ProgramLoader;
@@ -37,11 +38,18 @@ final class SimulationProcess {
 
     private final UserTest test;
     private final Path folder;
+    private final Path store;
+
+    /** Whether the runs of a test that passes stay: they do if its seed was named. */
+    private final boolean keepsAll = BuildEnvironment.seed().isPresent();
+
     private int attempts;
 
     private SimulationProcess(UserTest test, Path folder) {
         this.test = test;
         this.folder = folder;
+        Ordeal.begin(test);
+        this.store = BuildEnvironment.store();
     }
 
     /** How a test has failed, with the place in its own code. */
@@ -131,6 +139,10 @@ final class SimulationProcess {
     private Outcome attempt(long seed, @Nullable Decisions earlier) throws IOException, InterruptedException {
         System.setProperty("ordeal.seed", Long.toString(seed));
         Path files = folder.resolve("run-%08x".formatted(++attempts));
+        // Every simulation begins at the same time of day, after which runs are named, and must not find those of
+        // others.
+        Path runs = store.resolve("%s-%08x".formatted(folder.getFileName(), attempts));
+        System.setProperty(BuildEnvironment.STORE, runs.toString());
         var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"), earlier);
         var thrown = new AtomicReference<@Nullable Throwable>();
         List<Path> classPath = Artifacts.classPath(List.of());
@@ -149,6 +161,9 @@ final class SimulationProcess {
                 thrown.set(e);
             }
         });
+        if (thrown.get() == null && !keepsAll && Files.exists(runs)) {
+            RunFolder.remove(runs);
+        }
         return new Outcome(thrown.get(), simulation.decisions(), simulation.left());
     }
 

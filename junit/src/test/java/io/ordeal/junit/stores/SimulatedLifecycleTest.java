@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.ordeal.junit.Ordeal;
 import io.ordeal.jvm.Program;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,30 @@ class SimulatedLifecycleTest {
                     .extracting(Throwable::getMessage)
                     .containsExactly("after each", "after each, inherited", "after all");
         });
+    }
+
+    /** Runs are named after the time of day, which is the same in all simulations. */
+    @Test
+    void eachSimulationHasAStoreOfItsOwn() {
+        assertThat(Stream.of(1, 2)
+                        .map(_ -> perform(Telling.class)
+                                .getFailures()
+                                .getFirst()
+                                .getException()
+                                .getMessage()))
+                .doesNotHaveDuplicates()
+                .allMatch(store -> store.contains("target"));
+    }
+
+    static class Telling {
+
+        @RegisterExtension
+        static final Ordeal STORE = store();
+
+        @Test
+        void tellsItsStore() {
+            fail(System.getProperty("ordeal.store"));
+        }
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
