@@ -133,6 +133,7 @@ final class Availability {
     private final TestPlan plan;
     private final History history;
     private final List<NodeName> nodes;
+    private final Set<NodeName> firstMembers;
     private final Limits limits;
     private final long opTimeout;
     private final long healed;
@@ -147,6 +148,7 @@ final class Availability {
         this.plan = plan;
         this.history = history;
         this.nodes = plan.members();
+        this.firstMembers = Set.copyOf(nodes);
         this.limits = Limits.of(plan);
         this.opTimeout = plan.opTimeout().toNanos();
         this.healed = phases.healed().orElse(Long.MAX_VALUE);
@@ -425,7 +427,7 @@ final class Availability {
     private Optional<NodeName> node(MajoritySide side, Operation operation) {
         Optional<NodeName> answering =
                 history.responder(operation).map(Responder::node).map(NodeName::new);
-        return answering.isPresent() || !side.members().equals(new TreeSet<>(nodes))
+        return answering.isPresent() || !side.members().equals(firstMembers)
                 ? answering
                 : Optional.of(ClientRouting.node(operation.process(), nodes));
     }
