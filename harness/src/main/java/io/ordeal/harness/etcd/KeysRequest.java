@@ -73,6 +73,11 @@ record KeysRequest(String method, Map<?, ?> parameters) {
         return parameters.get(name) instanceof Long index ? index : 0;
     }
 
+    /** Returns the first index that a watch asks for, if it has begun when the store was at {@code registered}. */
+    long firstIndex(long registered) {
+        return index("waitIndex") == 0 ? registered + 1 : index("waitIndex");
+    }
+
     Optional<Ttl> ttl() {
         return parameters.get("ttl") instanceof Long seconds ? Optional.of(new Ttl(seconds)) : Optional.empty();
     }

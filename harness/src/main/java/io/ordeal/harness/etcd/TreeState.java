@@ -81,7 +81,8 @@ record TreeState(Tree tree, long last, List<WatchEvent> events, boolean isKnown)
     /** Returns whether a watch may have been told of this event: the first that it asked for. */
     boolean allows(KeysRequest request, KeysAnswer answer) {
         boolean forgotten = events.size() == KEPT_EVENTS
-                && request.index("waitIndex") <= events.getFirst().index().number();
+                && request.firstIndex(answer.index())
+                        <= events.getFirst().index().number();
         if (!isKnown || forgotten) {
             return true;
         }

@@ -36,7 +36,7 @@ record WatchEvent(Map<String, Object> answer, boolean silent, Optional<EtcdNode>
 
     /** @param registered the index of the store when the watch began. Later events reach it at once, earlier ones are looked up */
     Match match(KeysRequest watch, long registered) {
-        long from = watch.index("waitIndex");
+        long from = watch.firstIndex(registered);
         if (silent || (index().told() && index().number() < from)) {
             return Match.NO;
         }

@@ -22,7 +22,7 @@ import java.util.Optional;
  * Checks that the disk of a node has everything that others rely on: stored entries and votes that it has acknowledged, so
  * that nothing counts towards a majority that is not durable, and the number of its start, which no later start may repeat.
  * Checks that after a power failure, and often also when a node acknowledges something while its disk is writing: hardly any power
- * failure comes in just that millisecond; and when it acknowledges an entry in the place of another one.
+ * failure comes in just that millisecond; when it acknowledges an entry in the place of another one; and after it has removed files.
  */
 final class DurabilityInvariant {
 
@@ -32,6 +32,12 @@ final class DurabilityInvariant {
     /** One in so many acknowledgements of entries is compared with the disk while that is writing: under load it always is. */
     private static final int ACKNOWLEDGEMENTS = 5;
 
+    /** After so many removals of files by one process, only one in {@value #REMOVALS} is followed by a look at its disk. */
+    private static final int FIRST_REMOVALS = 5;
+
+    private static final int REMOVALS = 20;
+
+    private final Map<NodeName, Long> removals = new LinkedHashMap<>();
     private final Map<NodeName, Promise> promises = new LinkedHashMap<>();
 
     /** The last index for which all disks were read. */
@@ -95,6 +101,17 @@ final class DurabilityInvariant {
         return accepted.term() < raft.term()
                 ? EntryId.NONE
                 : log.id(Math.clamp(accepted.matchIndex(), log.base().index(), log.lastIndex()));
+    }
+
+    /** Returns the violation if a node has just removed a file that it needs. It is most likely to soon after its start. */
+    Optional<String> removed(NodeName node, RaftState raft, SimDisk disk) {
+        long now = disk.removals();
+        if (now == removals.getOrDefault(node, 0L)) {
+            return Optional.empty();
+        }
+        removals.put(node, now);
+        boolean looks = disk.syncs() && now > 0 && (now <= FIRST_REMOVALS || now % REMOVALS == 0);
+        return looks ? violation(node, disk, Optional.of(raft)) : Optional.empty();
     }
 
     /** Forgets what a node has promised, since its disk was rolled back. */

@@ -6,12 +6,14 @@ import io.ordeal.server.node.Node;
 import io.ordeal.server.raft.Configuration;
 import io.ordeal.server.raft.Entry;
 import io.ordeal.server.raft.EntryId;
+import io.ordeal.server.raft.Input;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.Payload;
 import io.ordeal.server.raft.Proposal;
 import io.ordeal.server.raft.RaftLog;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Snapshot;
+import io.ordeal.server.raft.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -116,6 +118,13 @@ final class RaftInvariants {
         states.sent(message, raft);
         if (raft.isRemoved()) {
             check(host);
+        }
+    }
+
+    /** Checks a step of a node, unless there has been a violation. */
+    void stepped(SimNode host, RaftState before, Input input, Step step) {
+        if (violations.isEmpty()) {
+            StepInvariant.check(before, input, step, what -> report("rules of Raft: " + host.name() + " " + what));
         }
     }
 

@@ -44,6 +44,8 @@ final class RareStepAmbush {
         KILL_ALL,
         PAUSE,
         ISOLATE,
+        HAND_OVER,
+        HAND_OVER_IN_VAIN,
         FAIL_ONE_WRITE
     }
 
@@ -55,6 +57,8 @@ final class RareStepAmbush {
             Kind.PAUSE,
             Kind.ISOLATE,
             Kind.ISOLATE,
+            Kind.HAND_OVER,
+            Kind.HAND_OVER_IN_VAIN,
             Kind.FAIL_ONE_WRITE);
 
     /** @param starts of the victims, by which a later process is told from the one that was harmed */
@@ -160,6 +164,10 @@ final class RareStepAmbush {
                 case KILL, KILL_ALL -> faults.kill(victim);
                 case PAUSE -> victim.pause();
                 case ISOLATE -> cutOffVictims();
+                case HAND_OVER, HAND_OVER_IN_VAIN -> {
+                    cutOffVictims();
+                    handOver(victim);
+                }
                 case FAIL_ONE_WRITE -> victim.disk().health().failOnce(true);
             }
         }
@@ -168,8 +176,19 @@ final class RareStepAmbush {
             case KILL_ALL -> "killed for a moment, with all others";
             case PAUSE -> "paused for a moment";
             case ISOLATE -> "cut off for a moment";
-            case FAIL_ONE_WRITE -> "its next write fails";
+            case HAND_OVER -> "leadership handed over";
+            case HAND_OVER_IN_VAIN -> "cut off for a moment, while leadership is handed over";
+            case FAIL_ONE_WRITE -> "one of its next writes fails";
         };
+    }
+
+    /** Asks the leader to hand over to the victim; if the victim leads, to any node. */
+    private void handOver(SimNode victim) {
+        List<SimNode> all = List.copyOf(hosts.all());
+        SimNode target = victim.leads() ? all.get(random.nextInt(all.size())) : victim;
+        all.stream()
+                .filter(SimNode::leads)
+                .forEach(leader -> leader.run(node -> node.handle(new Input.LeadershipTransferRequested(target.id()))));
     }
 
     @SuppressWarnings("ReferenceEquality") // Two harms may be equal.
@@ -181,7 +200,7 @@ final class RareStepAmbush {
             switch (harm.kind()) {
                 case KILL, KILL_ALL -> restart(victim, starts);
                 case PAUSE -> victim.resume();
-                case ISOLATE -> cutOffVictims();
+                case ISOLATE, HAND_OVER, HAND_OVER_IN_VAIN -> cutOffVictims();
                 case FAIL_ONE_WRITE -> {
                     victim.disk().health().failOnce(false);
                     victim.resume(); // A paused process has yet to learn of the error.
@@ -201,7 +220,7 @@ final class RareStepAmbush {
     private void cutOffVictims() {
         List<NodeName> all = hosts.all().stream().map(SimNode::name).toList();
         network.cutByAmbush(harms.stream()
-                .filter(harm -> harm.kind() == Kind.ISOLATE)
+                .filter(harm -> harm.kind() == Kind.ISOLATE || harm.kind() == Kind.HAND_OVER_IN_VAIN)
                 .flatMap(harm -> harm.starts().keySet().stream().map(SimNode::name))
                 .map(victim -> Grudge.isolating(
                         victim,

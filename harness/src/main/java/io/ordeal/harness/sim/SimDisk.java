@@ -31,7 +31,7 @@ final class SimDisk {
 
     private final SimFiles files;
     private final boolean syncs;
-    private final SimDiskHealth health = new SimDiskHealth();
+    private final SimDiskHealth health;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     /** By how many nanoseconds a fault delays the first batch. */
     private long delay;
@@ -43,6 +43,12 @@ final class SimDisk {
     /** Notes since the last power failure. */
     private long notes;
 
+    /** How many batches of the latest process have removed files. */
+    private long removals;
+
+    /** Whether the latest process was told that a write has failed. */
+    private boolean untrusted;
+
     /** The snapshots that {@link #recover} has read, and does not read again while they stay the same. */
     private List<SimFiles.Version> snapshotsRead = List.of();
 
@@ -51,6 +57,7 @@ final class SimDisk {
     /** @param syncs whether anything becomes durable */
     SimDisk(SplittableRandom random, boolean syncs) {
         this.files = new SimFiles(random);
+        this.health = new SimDiskHealth(random);
         this.syncs = syncs;
     }
 
@@ -81,6 +88,16 @@ final class SimDisk {
         return health.isSound() && (batches.isEmpty() || delay == 0);
     }
 
+    /** Whether its process was told that a write has failed. It cannot know what the disk has then, and has to stop. */
+    boolean isUntrusted() {
+        return untrusted;
+    }
+
+    /** Returns how often its process has removed files. */
+    long removals() {
+        return removals;
+    }
+
     /** Whether a batch that appends to a file is pending. */
     boolean isAppending() {
         for (Batch batch : batches) {
@@ -103,6 +120,8 @@ final class SimDisk {
      * @param process runs completions on the event loop of the process
      */
     Disk open(BiConsumer<Long, Runnable> later, Consumer<Runnable> process) {
+        untrusted = false;
+        removals = 0;
         return new Opened(later, process);
     }
 
@@ -189,13 +208,15 @@ final class SimDisk {
     }
 
     private Optional<IOException> perform(List<Disk.Write> writes) {
-        Optional<IOException> broken = health.failure();
+        Optional<IOException> broken =
+                health.failure(writes.size() == 1 && writes.getFirst() instanceof Disk.Write.Append);
         if (broken.isPresent()) {
             files.performSome(writes);
             return broken;
         }
         Optional<IOException> failure = files.perform(writes);
         note(writes.getLast());
+        removals += writes.getLast() instanceof Disk.Write.Delete ? 1 : 0;
         return failure;
     }
 
@@ -266,8 +287,15 @@ final class SimDisk {
                 if (!batches.isEmpty()) {
                     begin();
                 }
-                process.accept(() -> failure.ifPresentOrElse(batch.completion()::failed, batch.completion()::durable));
+                complete(batch.completion(), failure);
             }
+        }
+
+        private void complete(Completion completion, Optional<IOException> failure) {
+            process.accept(() -> {
+                untrusted |= failure.isPresent();
+                failure.ifPresentOrElse(completion::failed, completion::durable);
+            });
         }
 
         @Override
@@ -295,8 +323,7 @@ final class SimDisk {
             }
             stream = null;
             files.put(pouring.file(), pouring.written());
-            Optional<IOException> failure = health.failure();
-            process.accept(() -> failure.ifPresentOrElse(pouring.completion()::failed, pouring.completion()::durable));
+            complete(pouring.completion(), health.failure(false));
         }
     }
 }

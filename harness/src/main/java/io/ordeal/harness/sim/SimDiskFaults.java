@@ -1,12 +1,15 @@
 package io.ordeal.harness.sim;
 
+import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.node.Node;
 import io.ordeal.server.raft.RaftState;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -17,7 +20,11 @@ final class SimDiskFaults {
 
     private static final String SNAPSHOT = ".snap";
 
+    /** Longest time for which errors wait for a write that is no append. */
+    private static final Duration PATIENCE = Duration.ofMillis(200);
+
     private final TreeMap<NodeName, Optional<Original>> faulty = new TreeMap<>();
+    private final Timeline timeline;
     private final SplittableRandom random;
     private final SimFaults faults;
 
@@ -28,7 +35,8 @@ final class SimDiskFaults {
         }
     }
 
-    SimDiskFaults(SplittableRandom random, SimFaults faults) {
+    SimDiskFaults(Timeline timeline, SplittableRandom random, SimFaults faults) {
+        this.timeline = timeline;
         this.random = random;
         this.faults = faults;
     }
@@ -54,11 +62,15 @@ final class SimDiskFaults {
         return switch (fault) {
             case DiskFault.Flip(var data) -> damage(node, data, this::flip);
             case DiskFault.Truncation(var data) ->
-                damage(node, data, bytes -> Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+                damage(
+                        node,
+                        data,
+                        bytes -> Arrays.copyOf(bytes, random.nextInt(4) == 0 ? 0 : random.nextInt(bytes.length)));
             case DiskFault.Rollback() -> throw new IllegalArgumentException("it takes time to put a disk back");
             case DiskFault.Lasting lasting -> {
                 faulty.putIfAbsent(node.name(), Optional.empty());
                 node.disk().health().fail(lasting);
+                timeline.schedule(PATIENCE, node.disk().health()::spareNothing);
                 yield Optional.of("from now on");
             }
         };
@@ -77,7 +89,10 @@ final class SimDiskFaults {
         }
         Optional<RaftState> last = node.server().map(Node::raft);
         node.exit();
-        Original original = newest(node, data).orElseThrow();
+        List<Original> segments = files(node, ".log");
+        Original original = data == DiskFault.Data.LOG && random.nextBoolean()
+                ? segments.get(random.nextInt(segments.size()))
+                : newest(node, data).orElseThrow();
         byte[] after = damage.apply(original.bytes());
         node.disk().files().put(original.file(), after);
         faulty.put(node.name(), Optional.of(original));
@@ -104,12 +119,17 @@ final class SimDiskFaults {
     }
 
     private static Optional<Original> newest(SimNode node, String suffix) {
+        return files(node, suffix).stream().findFirst();
+    }
+
+    /** Returns the files of a kind that are not empty, the newest first. */
+    private static List<Original> files(SimNode node, String suffix) {
         SimFiles files = node.disk().files();
         return files.names().reversed().stream()
                 .filter(file -> file.endsWith(suffix))
                 .flatMap(file -> files.find(file).map(bytes -> new Original(file, bytes)).stream())
                 .filter(original -> original.bytes().length > 0)
-                .findFirst();
+                .toList();
     }
 
     FaultEvidence repair(Collection<SimNode> nodes) {

@@ -4,6 +4,7 @@ import io.ordeal.nemesis.fault.DiskFault;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** The faults of a simulated disk, and how often they had an effect. */
@@ -18,14 +19,37 @@ final class SimDiskHealth {
         }
     }
 
+    /** Most other writes that pass like appends: a snapshot is written, renamed, and followed by deletions. */
+    private static final int SPARED = 3;
+
+    private final SplittableRandom random;
+    private boolean sparesAppends;
+    private int spared;
     private Optional<String> error = Optional.empty();
     private boolean failsOnce;
     private long slowNanos;
     private long failed;
     private long slowed;
 
+    SimDiskHealth(SplittableRandom random) {
+        this.random = random;
+    }
+
+    /** Nearly all writes are appends, and a server stops at the first error. So half of all faults wait for a rarer write. */
+    private void drawSpared() {
+        sparesAppends = random.nextBoolean();
+        spared = sparesAppends ? random.nextInt(SPARED + 1) : 0;
+    }
+
+    /** Lets a fault that waits for a rare write strike any. */
+    void spareNothing() {
+        sparesAppends = false;
+        spared = 0;
+    }
+
     /** Injects a fault. */
     void fail(DiskFault.Lasting fault) {
+        drawSpared();
         switch (fault) {
             case DiskFault.Errors() -> error = Optional.of("Input/output error");
             case DiskFault.Full() -> error = Optional.of("No space left on device");
@@ -33,8 +57,9 @@ final class SimDiskHealth {
         }
     }
 
-    /** Lets the next write fail, and only that one; or takes this back. */
+    /** Lets one of the next writes fail, and only that one; or takes this back. */
     void failOnce(boolean fails) {
+        drawSpared();
         failsOnce = fails;
     }
 
@@ -48,7 +73,11 @@ final class SimDiskHealth {
     }
 
     /** Returns the error of a write that ends now, and counts it. */
-    Optional<IOException> failure() {
+    Optional<IOException> failure(boolean isAppend) {
+        if (isAppend ? sparesAppends : spared-- > 0) {
+            return Optional.empty();
+        }
+        spareNothing();
         if (failsOnce) {
             failsOnce = false;
             return Optional.of(new Failure("Input/output error"));

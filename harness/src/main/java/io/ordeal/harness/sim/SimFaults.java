@@ -53,7 +53,7 @@ final class SimFaults {
         this.membership = membership;
         this.durability = durability;
         this.invariants = invariants;
-        this.disks = new SimDiskFaults(random, this);
+        this.disks = new SimDiskFaults(timeline, random, this);
         this.ambush = new SimAmbush(
                 timeline, network, hosts, this, new RareStepAmbush(timeline, network, hosts, this, settings, random));
         this.rollback = new SimRollback(timeline, network, hosts, durability, invariants, this);

@@ -1,8 +1,9 @@
 package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.cluster.Timeline;
-import io.ordeal.nemesis.cluster.Wire.Reply;
+import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.server.api.Reply;
 import io.ordeal.server.api.Request;
 import io.ordeal.server.events.EventRecord;
 import io.ordeal.server.node.Node;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -50,8 +52,14 @@ final class SimNode {
     /** Follows what nodes do. */
     interface Listener {
 
-        /** @param input empty for the first step of a process */
-        void stepped(SimNode node, Optional<Input> input, Step step);
+        /**
+         * @param before the state after the last step of this process; for its first step, that after this one
+         * @param input empty for the first step of a process
+         */
+        void stepped(SimNode node, RaftState before, Optional<Input> input, Step step);
+
+        /** A server gets a request. Returns what passes its replies on to {@code answer}. */
+        Consumer<Reply> asked(SimNode node, Request request, Consumer<Reply> answer);
 
         /** The process of a node has handled an event, or has ended. */
         void afterEvent(SimNode node);
@@ -178,7 +186,8 @@ final class SimNode {
             if (trace.isPresent()) {
                 trace.get().stepped(input, step);
             }
-            listener.stepped(this, input, step);
+            listener.stepped(this, Objects.requireNonNullElse(fresh.stepped, step.state()), input, step);
+            fresh.stepped = step.state();
         });
         process = fresh;
         try {
@@ -244,21 +253,26 @@ final class SimNode {
     }
 
     /** Handles a client's call. Returns an action that cancels it. */
-    Runnable call(Request request, Consumer<Reply> answer) {
+    Runnable call(Request request, Consumer<Wire.Reply> answer) {
         ServerProcess running = process;
         if (running == null) {
-            answer.accept(new Reply.Refused("connection refused: " + name + " is down"));
+            answer.accept(new Wire.Reply.Refused("connection refused: " + name + " is down"));
             return () -> {};
         }
-        Consumer<Reply> answered =
+        Consumer<Wire.Reply> answered =
                 trace.map(follower -> follower.call(request, answer)).orElse(answer);
         var call = new SimCall(answered, running.calls::remove);
         running.calls.add(call);
         running.run(true, node -> {
             running.asked.add(new Asked(request, call, clock.nanos()));
-            node.clients().handle(request, call::receive);
+            handle(node, request, call::receive);
         });
         return () -> running.run(true, _ -> call.hangUp());
+    }
+
+    /** Passes a request to its server, during an event of the process. */
+    void handle(Node server, Request request, Consumer<Reply> answer) {
+        server.clients().handle(request, listener.asked(this, request, answer));
     }
 
     /**
@@ -287,6 +301,7 @@ final class SimNode {
         private final List<SimCall> calls = new ArrayList<>();
         private final ArrayDeque<Asked> asked = new ArrayDeque<>();
         private final ArrayDeque<Frozen> frozen = new ArrayDeque<>();
+        private @Nullable RaftState stepped;
         private boolean paused;
 
         ServerProcess() {

@@ -69,6 +69,11 @@ record SimSettings(
                 pick(random, 0, 0, 0, 1, 10, 200));
     }
 
+    /** Whether snapshots are so rare, and sent in such large chunks, that they can be long without holding anything up. */
+    boolean allowsLongSnapshots() {
+        return snapshots.chunkBytes() >= 40_000 && snapshots.everyEntries() >= 20;
+    }
+
     private static int pick(SplittableRandom random, int... choices) {
         return choices[random.nextInt(choices.length)];
     }

@@ -41,7 +41,7 @@ final class SimStream {
             return () -> {};
         }
         var stream = new SimStream(node, lines, later, answer);
-        stream.onProcess(() -> node.run(server -> server.clients().handle(request, stream::receive)));
+        stream.onProcess(() -> node.run(server -> node.handle(server, request, stream::receive)));
         return () -> stream.onProcess(() -> node.run(_ -> stream.close()));
     }
 

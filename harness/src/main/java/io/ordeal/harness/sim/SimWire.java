@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The connection of a client to a simulated node. */
 final class SimWire implements Wire {
@@ -15,12 +16,12 @@ final class SimWire implements Wire {
     private final Timeline timeline;
     private final SimNetwork network;
     private final SimNode node;
-    private final Optional<ReadInvariant> reads;
+    private final Supplier<Optional<ReadInvariant>> reads;
     private Runnable hangUp = () -> {};
     private boolean closed;
 
     /** @param reads checks the replies to linearizable reads */
-    SimWire(Timeline timeline, SimNetwork network, SimNode node, Optional<ReadInvariant> reads) {
+    SimWire(Timeline timeline, SimNetwork network, SimNode node, Supplier<Optional<ReadInvariant>> reads) {
         this.timeline = timeline;
         this.network = network;
         this.node = node;
@@ -46,7 +47,9 @@ final class SimWire implements Wire {
     }
 
     private Consumer<Reply> checked(Request request, Consumer<Reply> answer) {
-        return reads.map(invariant -> invariant.checked(node, request, answer)).orElse(answer);
+        return reads.get()
+                .map(invariant -> invariant.checked(node, request, answer))
+                .orElse(answer);
     }
 
     /** Returns a call as the server gets it. */

@@ -12,6 +12,8 @@ import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.server.api.Reply;
+import io.ordeal.server.api.Request;
 import io.ordeal.server.events.EventRecord;
 import io.ordeal.server.events.RaftEvent;
 import io.ordeal.server.node.MemberAttributes;
@@ -43,7 +45,10 @@ public final class SimulatedCluster implements HttpCluster {
     /** Longest time between two requests of the monitor. */
     private static final Duration MONITOR = Duration.ofMillis(400);
 
-    /** What it asks for. */
+    /** Length of the value that makes snapshots long. */
+    private static final int LONG_VALUE = 140_000;
+
+    /** What the monitor asks for. */
     private static final List<String> STATUS = List.of(
             "/health",
             "/health",
@@ -63,6 +68,7 @@ public final class SimulatedCluster implements HttpCluster {
     private final SimSettings settings;
     private final SplittableRandom random;
     private final RaftInvariants invariants = new RaftInvariants();
+    private final WatchInvariant watches = new WatchInvariant();
     private final DurabilityInvariant durability = new DurabilityInvariant();
     private final ProgressInvariant progress;
     private final SimTransport transport;
@@ -70,6 +76,9 @@ public final class SimulatedCluster implements HttpCluster {
     private final List<Shortcut> shortcuts;
     private final Optional<Traced> traced;
     private boolean changing;
+
+    /** Whether a clock has ever been wrong. */
+    private boolean skewed;
 
     /**
      * A node to be followed.
@@ -134,19 +143,32 @@ public final class SimulatedCluster implements HttpCluster {
     private final class Checks implements SimNode.Listener {
 
         @Override
-        public void stepped(SimNode node, Optional<Input> input, Step step) {
+        public void stepped(SimNode node, RaftState before, Optional<Input> input, Step step) {
+            input.ifPresent(cause -> invariants.stepped(node, before, cause, step));
             faults.ambush().stepped(node, input, step);
+        }
+
+        @Override
+        public Consumer<Reply> asked(SimNode node, Request request, Consumer<Reply> answer) {
+            // Without syncs, nodes may have different events.
+            return node.disk().syncs() ? watches.follow(node, request, answer) : answer;
         }
 
         @Override
         public void afterEvent(SimNode node) {
             if (!node.isUp()) {
+                watches.ended(node);
                 transport.ended(node);
                 return;
             }
             invariants.check(node);
             RaftState raft = node.raft();
             if (raft != null) {
+                if (node.disk().isUntrusted()) {
+                    invariants.report("durability: " + node.name() + " goes on after a write has failed");
+                }
+                watches.violation(node, node.server().orElseThrow().state()).ifPresent(invariants::report);
+                durability.removed(node.name(), raft, node.disk()).ifPresent(invariants::report);
                 durability.committed(raft, hosts).ifPresent(invariants::report);
                 progress.violation(timeline.nanos()).ifPresent(invariants::report);
             }
@@ -185,6 +207,14 @@ public final class SimulatedCluster implements HttpCluster {
         });
     }
 
+    /** Writes a hidden key that no client touches, with which snapshots have several blocks, and take several reads. */
+    private void writeLongValue() {
+        nodes().stream()
+                .findFirst()
+                .ifPresent(node -> connect(node)
+                        .send(new Call("PUT", "/v2/keys/_long", "value=" + "x".repeat(LONG_VALUE)), _ -> {}));
+    }
+
     /** Starts a node that is not a member yet. Clients and faults do not know it before it is one. */
     void startNewcomer(NodeName name, NodeId id) {
         SimNode node = host(name, id, List.of(), random.split());
@@ -210,6 +240,9 @@ public final class SimulatedCluster implements HttpCluster {
             });
         }
         cluster.monitor(cluster.random.split());
+        if (cluster.settings.allowsLongSnapshots()) {
+            cluster.timeline.schedule(cluster.settings.election().multipliedBy(3), cluster::writeLongValue);
+        }
         return cluster;
     }
 
@@ -256,9 +289,14 @@ public final class SimulatedCluster implements HttpCluster {
 
     @Override
     public Wire connect(NodeName node) {
-        // What a shortcut breaks, clients must notice.
-        Optional<ReadInvariant> reads = Optional.of(invariants.reads()).filter(_ -> shortcuts.isEmpty());
-        return new SimWire(timeline, network, hosts.named(node), reads);
+        return new SimWire(timeline, network, hosts.named(node), this::readInvariant);
+    }
+
+    /** What a shortcut breaks, clients must notice. A lease breaks nothing until a clock is wrong. */
+    private Optional<ReadInvariant> readInvariant() {
+        boolean isUnsafe =
+                shortcuts.contains(Shortcut.NO_FSYNC) || (skewed && shortcuts.contains(Shortcut.LEASE_READS));
+        return isUnsafe ? Optional.empty() : Optional.of(invariants.reads());
     }
 
     @Override
@@ -286,6 +324,7 @@ public final class SimulatedCluster implements HttpCluster {
             return;
         }
         changing |= ofMembers;
+        skewed |= fault instanceof Fault.SkewClocks;
         faults.inject(fault, evidence -> {
             changing &= !ofMembers;
             done.accept(evidence);

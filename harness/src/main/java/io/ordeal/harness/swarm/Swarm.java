@@ -45,6 +45,12 @@ public record Swarm(SortedSet<Setting> drawn) {
     /** Checking passwords takes so much computing that in containers on a busy machine no client is served in less. */
     private static final Duration PASSWORD_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The sizes of simulated clusters. A few have an even one, where half is nearly a majority, or a single node, which needs no answers. */
+    private static final int[] SIZES = {3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 5, 5, 1, 1, 4};
+
+    /** The fault packages that mean something to a single node. With others, there are two. */
+    private static final List<String> OF_ONE_NODE = List.of("kill", "restart", "pause", "clock", "disk");
+
     /** What a seed can draw. */
     public enum Setting {
         /** Some of the fault packages: one, several or all. */
@@ -97,7 +103,7 @@ public record Swarm(SortedSet<Setting> drawn) {
         String drawnWorkloads = Workloads.draw(Workloads.all(settings), random.split());
         String workloads = settings.workload().equals(Workloads.ALL_NAMES) ? drawnWorkloads : settings.workload();
         var faults = FaultMix.draw(besides(workloads, packages), seed, random.split());
-        int nodes = pick(random, 3, 5);
+        int size = isOwnSimulation(settings) ? pick(random, SIZES) : pick(random, 3, 5);
         int clients = pick(random, 5, 10, 10, 20);
         int parts = Workloads.named(workloads).parts().size();
         int concurrency = Math.max(clients, CLIENTS_PER_WORKLOAD * parts);
@@ -105,15 +111,15 @@ public record Swarm(SortedSet<Setting> drawn) {
         int mostKeys = pick(random, 1, 2, 3, 5, 8);
         Duration opTimeout = Duration.ofMillis(pick(random, 500, 500, 1000, 2000, 5000));
         boolean checksPasswords = settings.cluster() == ClusterKind.DOCKER
-                && List.of(workloads.split(",", -1)).contains("auth");
+                && !Collections.disjoint(List.of(workloads.split(",", -1)), List.of("auth", "accounts"));
         double rate = drawn.contains(Setting.RATE) ? drawnRate : settings.rate();
         double operations = rate / parts * settings.timeLimit().toMillis() / 1000;
         int keys = (int) Math.clamp(operations / OPERATIONS_PER_KEY, 1, mostKeys);
         List<FaultPackage> chosen = drawn.contains(Setting.FAULTS) ? faults.packages() : packages;
         boolean leases = pick(random, 0, 0, 0, 0, 1) == 1
-                && settings.cluster() == ClusterKind.SIM
-                && settings.system().equals("ordeal")
+                && isOwnSimulation(settings)
                 && chosen.stream().noneMatch(each -> each.name().equals(FaultPackages.CLOCK.name()));
+        int nodes = size == 1 && !chosen.stream().map(FaultPackage::name).allMatch(OF_ONE_NODE::contains) ? 2 : size;
         TestPlan.Builder plan =
                 settings.toBuilder().seed(seed).workload(workloads).rate(rate);
         for (Setting setting : drawn) {
@@ -128,6 +134,10 @@ public record Swarm(SortedSet<Setting> drawn) {
         }
         plan.density(drawn.contains(Setting.DENSITY) ? faults.density() : settings.density());
         return (drawn.contains(Setting.FAULTS) ? plan.swarmFaults(chosen) : plan.faults(chosen)).build();
+    }
+
+    private static boolean isOwnSimulation(TestPlan settings) {
+        return settings.cluster() == ClusterKind.SIM && settings.system().equals(TestPlan.DEFAULT_SYSTEM);
     }
 
     /**

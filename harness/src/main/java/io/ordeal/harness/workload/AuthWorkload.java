@@ -98,16 +98,20 @@ public final class AuthWorkload extends NamedWorkload {
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
-            case "enable" ->
-                new EtcdCall("GET", "/v2/auth/enable", "")
-                        .then(answer -> answer.status() > 0
-                                        && !answer.body().path("enabled").asBoolean()
-                                ? inOrder(keyed, enabling())
-                                : result(keyed, answer));
+            case "enable" -> enable(keyed);
             case "grant" -> inOrder(keyed, granting(keyed.value()));
             case "revoke" -> inOrder(keyed, List.of(revoking(keyed.value())));
             default -> access(keyed.value()).then(answer -> accessed(f, keyed, answer));
         });
+    }
+
+    /** Enables authentication, unless it is enabled. */
+    static Send enable(KeyedValue keyed) {
+        return new EtcdCall("GET", "/v2/auth/enable", "")
+                .then(answer ->
+                        answer.status() > 0 && !answer.body().path("enabled").asBoolean()
+                                ? inOrder(keyed, enabling())
+                                : result(keyed, answer));
     }
 
     private static EtcdCall put(String path, String json) {
@@ -126,7 +130,9 @@ public final class AuthWorkload extends NamedWorkload {
         String all = "\"read\":[\"/*\"],\"write\":[\"/*\"]";
         return List.of(
                 EtcdCall.put(KEY + "/enabled", "value=1"),
-                put("users/root", "{\"user\":\"root\",\"password\":\"" + PASSWORD + "\"}"),
+                // With roles, this only creates the user. Else it would set the password anew, and fail a check of it
+                // that is under way.
+                put("users/root", "{\"user\":\"root\",\"password\":\"" + PASSWORD + "\",\"roles\":[\"root\"]}"),
                 put("roles/" + ROLE, "{\"role\":\"" + ROLE + "\",\"permissions\":{\"kv\":{" + all + "}}}"),
                 put("enable", ""));
     }
@@ -174,6 +180,6 @@ public final class AuthWorkload extends NamedWorkload {
             return keyed.ok(Arrays.asList(keyed.value(), allowed));
         }
         // An attempt to grant the role may have taken effect after it was revoked. Then it is revoked again.
-        return answer.isBelow(300) ? revoking(keyed.value()).then(_ -> keyed.fail(found)) : keyed.fail(found);
+        return allowed ? revoking(keyed.value()).then(_ -> keyed.fail(found)) : keyed.fail(found);
     }
 }

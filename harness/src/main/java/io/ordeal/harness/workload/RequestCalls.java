@@ -35,6 +35,11 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
     /** Errors of requests, such as a key that does not exist. Those of 300 and more concern the cluster. */
     private static final int LAST_ERROR_OF_REQUESTS = 299;
 
+    /** All spellings of flags. */
+    private static final List<String> TRUE = List.of("true", "1", "t", "T", "TRUE", "True");
+
+    private static final List<String> FALSE = List.of("false", "0", "f", "F", "FALSE", "False");
+
     /** Fields that depend on the time, or that repeat others. */
     private static final List<String> LEFT_OUT = List.of("expiration", "message", "index");
 
@@ -49,9 +54,10 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
 
     private EtcdCall call(String f, String directory, Map<?, ?> parameters) {
         String more = f.equals("watch") ? "wait=true" : f.equals("get") && reads == Reads.QUORUM ? "quorum=true" : "";
+        int spelling = Math.floorMod(parameters.hashCode(), TRUE.size());
         String form = parameters.entrySet().stream()
                 .filter(each -> !"path".equals(each.getKey()))
-                .map(each -> each.getKey() + "=" + EtcdCall.encoded(written(each.getKey(), each.getValue())))
+                .map(each -> each.getKey() + "=" + encoded(written(each.getKey(), each.getValue(), spelling), spelling))
                 .reduce(more, EtcdCall::and);
         String key = directory + parameters.get("path");
         return switch (f) {
@@ -62,7 +68,16 @@ record RequestCalls(Reads reads, boolean showsHidden) implements HttpCalls {
         };
     }
 
-    private static String written(Object name, Object value) {
+    private static String encoded(String text, int spelling) {
+        return spelling % 2 == 0
+                ? EtcdCall.encoded(text)
+                : EtcdCall.encoded(text).replace("%20", "+");
+    }
+
+    private static String written(Object name, Object value, int spelling) {
+        if (value instanceof Boolean flag) {
+            return (flag ? TRUE : FALSE).get(spelling);
+        }
         boolean isValue = name.equals("value") || name.equals("prevValue");
         return isValue && value instanceof Long number ? text(number) : String.valueOf(value);
     }

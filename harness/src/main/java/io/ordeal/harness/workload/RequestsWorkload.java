@@ -190,6 +190,8 @@ public final class RequestsWorkload extends NamedWorkload {
         private void flag(String name, int percent) {
             if (percent(percent)) {
                 parameters.put(name, true);
+            } else if (percent(5) && !name.equals("prevExist")) {
+                parameters.put(name, false);
             }
         }
 
@@ -233,6 +235,11 @@ public final class RequestsWorkload extends NamedWorkload {
                 parameters.put("refresh", true);
                 parameters.put("ttl", one(TTLS));
                 flag("prevExist", 50);
+                Node node = known();
+                if (percent(40) && FILES.stream().anyMatch(file -> node.path().endsWith("/" + file))) {
+                    parameters.put("path", node.path());
+                    parameters.put("prevIndex", node.index());
+                }
                 return "put";
             }
             parameters.put("path", kind < 60 ? path(false) : known().path());
@@ -285,8 +292,13 @@ public final class RequestsWorkload extends NamedWorkload {
             return "delete";
         }
 
-        /** Asks for the next event after a change that a client has seen, or for that change. */
+        /** Asks for the next event from now on, for that after a change that a client has seen, or for that change. */
         private String watch() {
+            if (percent(15)) {
+                parameters.put("path", "");
+                parameters.put("recursive", true);
+                return "watch";
+            }
             Node node = known();
             boolean below = percent(60);
             parameters.put("path", !below ? node.path() : percent(50) ? "" : node.parent());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ordeal.harness.client.HttpCalls;
 import io.ordeal.harness.client.HttpCalls.Send;
 import io.ordeal.harness.client.Result;
+import io.ordeal.harness.client.StoredValue;
 import io.ordeal.harness.definition.EtcdApi;
 import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Generator;
@@ -22,7 +23,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates keys with a TTL of one to three seconds in directories, refreshes some, and lists these, with linearizable reads and at single nodes.
+ * Creates keys and directories with a TTL of one to three seconds in directories, refreshes some, and lists these, with linearizable reads and at single nodes.
  *
  * <p>Finds keys that disappear early or late, also under clock faults, keys whose {@code ttl} is wrong, and nodes that remove a
  * key at different indices. After a clock fault that can explain a difference, only greater ones are found. A key that is not
@@ -128,7 +129,12 @@ public final class TtlWorkload extends NamedWorkload {
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
-            case "set" -> put(keyed, "value=" + keyed.parts().getFirst());
+            case "set" ->
+                put(
+                        keyed,
+                        isDirectory(keyed.parts().getFirst())
+                                ? "dir=true"
+                                : "value=" + keyed.parts().getFirst());
             case "refresh" -> put(keyed, "prevExist=true&refresh=true");
             case "gone" ->
                 EtcdCall.get(keyed.key() + "/" + keyed.value(), Reads.QUORUM).then(answer -> absent(keyed, answer));
@@ -137,6 +143,11 @@ public final class TtlWorkload extends NamedWorkload {
             case "peek" -> EtcdCall.get(keyed.key(), Reads.LOCAL).then(answer -> elements(keyed, answer));
             default -> throw new IllegalArgumentException("not an operation on keys with a TTL: " + f);
         });
+    }
+
+    /** Some elements are directories; none of the recovery, since a directory cannot be set again. */
+    private static boolean isDirectory(Object element) {
+        return element instanceof Long number && number > 0 && number % 5 == 0;
     }
 
     /** Sets or refreshes an element, with the seconds in {@code [element seconds]}. */
@@ -186,8 +197,11 @@ public final class TtlWorkload extends NamedWorkload {
         var elements = new ArrayList<List<@Nullable Object>>();
         for (JsonNode node : answer.node().path("nodes")) {
             Long ttl = node.path("ttl").isNull() ? null : node.path("ttl").asLong();
-            elements.add(Arrays.asList(
-                    EtcdAnswer.value(node), node.path("createdIndex").asLong(), ttl));
+            String key = node.path("key").asText();
+            Object element = node.has("dir")
+                    ? StoredValue.parse(key.substring(key.lastIndexOf('/') + 1))
+                    : EtcdAnswer.value(node);
+            elements.add(Arrays.asList(element, node.path("createdIndex").asLong(), ttl));
         }
         return keyed.ok(List.of(index.getAsLong(), elements));
     }

@@ -25,6 +25,7 @@ public final class Workloads {
             new LockWorkload(), //
             new QueueWorkload(), //
             new AuthWorkload(), //
+            new AccountsWorkload(), //
             new MembershipWorkload(), //
             new CounterWorkload(), //
             new UniqueIdsWorkload(), //

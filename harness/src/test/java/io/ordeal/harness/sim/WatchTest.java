@@ -52,13 +52,13 @@ class WatchTest {
             "PUT /_h/x value=7",
             "PUT /b value=8&prevValue=2");
 
-    /** Those whose servers keep all events of a run. */
+    /** Those whose servers keep all events of a run, and where only this test writes. */
     static LongStream seeds() {
         return LongStream.iterate(1, seed -> seed + 1)
-                .filter(seed -> SimSettings.draw(new SplittableRandom(seed).split())
-                                .snapshots()
-                                .events()
-                        == EventHistory.CAPACITY)
+                .filter(seed -> {
+                    var settings = SimSettings.draw(new SplittableRandom(seed).split());
+                    return settings.snapshots().events() == EventHistory.CAPACITY && !settings.allowsLongSnapshots();
+                })
                 .limit(12L * Integer.getInteger("ordeal.scale", 1));
     }
 

@@ -50,7 +50,7 @@ class SwarmTest {
     @Test
     void seedsDrawDifferentSettings() {
         assertThat(plans(Swarm.ALL)).isEqualTo(plans(Swarm.ALL)).doesNotHaveDuplicates();
-        assertThat(distinct(TestPlan::nodes)).containsExactlyInAnyOrder(3, 5);
+        assertThat(distinct(TestPlan::nodes)).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
         assertThat(List.<Function<TestPlan, Object>>of(
                         TestPlan::keys, TestPlan::rate, TestPlan::concurrency, TestPlan::density, TestPlan::opTimeout))
                 .allSatisfy(setting -> assertThat(distinct(setting)).hasSizeGreaterThan(2));

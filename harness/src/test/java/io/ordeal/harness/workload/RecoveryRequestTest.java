@@ -26,6 +26,10 @@ class RecoveryRequestTest {
         assertThat(callAfter(new AuthWorkload(), "refused", "auth", 1000L, new Answered(200, Map.of(), "{}")))
                 .contains("PUT /v2/auth/users/u1000 ", "revoke");
 
+        Reply cleared = new Answered(400, Map.of(), "{\"errorCode\":401}");
+        assertThat(callAfter(new AuthWorkload(), "refused", "auth", 1001L, cleared))
+                .contains("revoke");
+
         Reply tooMany = new Answered(500, Map.of(), "{}");
         Reply list = new Answered(
                 200, Map.of(), "{\"members\":[{\"id\":\"a1\",\"peerURLs\":[\"http://127.0.0.1:50003\"]}]}");

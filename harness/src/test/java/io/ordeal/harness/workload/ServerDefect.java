@@ -19,6 +19,7 @@ record ServerDefect(String name, String workload, List<String> words, Alteration
 
     static final List<ServerDefect> ALL = List.of(
             called("takes everyone for a guest", "auth", "forbidden request", ServerDefect::withoutCredentials),
+            called("takes everyone for a guest", "accounts", "access", ServerDefect::withoutCredentials),
             replying("forgets members", "membership", "lost member", "DELETE", 404, ""),
             replying("gives all members one id", "membership", "reused id", "POST", 201, "{\"id\":\"a\"}"),
             called("creates a lock twice", "lock", "double grant", without("prevExist=false&ttl=[0-9]&")),

@@ -58,7 +58,7 @@ public sealed interface DiskFault {
 
     /** The data that is damaged. */
     enum Data {
-        /** The newest segment of the log, which also contains terms and votes. */
+        /** A segment of the log, which also contains terms and votes: the newest, or in simulation any. */
         LOG,
         /** The newest snapshot; the log if there is none. */
         SNAPSHOT

@@ -79,7 +79,7 @@ public final class EventHistory {
     }
 
     /** The event with this index, if it is covered and has one. */
-    Optional<KeyEvent> at(long index) {
+    public Optional<KeyEvent> at(long index) {
         return index < oldest() || index > last ? Optional.empty() : Optional.ofNullable(events.at(index));
     }
 

@@ -214,7 +214,7 @@ public class ExpiryAudit implements Audit {
             element.set = element.set.acknowledged(operation, index);
             created(element, index);
         } else if (element.refreshed != null && !element.repeated) {
-            anomalies.count("refresh");
+            anomalies.count("refreshed element");
             element.refreshed = element.refreshed.acknowledged(operation, index);
             present(element, index, operation);
         }
