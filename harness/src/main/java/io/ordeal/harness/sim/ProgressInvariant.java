@@ -167,7 +167,7 @@ final class ProgressInvariant {
             undone.files = Optional.empty();
             return Optional.empty();
         }
-        undone.snapshot = duty(undone.snapshot, isSnapshotDue(node, raft, undone), raft.snapshot(), now);
+        undone.snapshot = duty(undone.snapshot, isSnapshotDue(node, raft, now, undone), raft.snapshot(), now);
         if (isLate(undone.snapshot, SNAPSHOT, now)) {
             return Optional.of(text("has not taken the snapshot that is due", undone.snapshot, now));
         }
@@ -188,11 +188,12 @@ final class ProgressInvariant {
                         .formatted(asked.request().method(), asked.request().target(), ANSWER.toSeconds()));
     }
 
-    /** Returns whether a snapshot is due, and the node has applied entries since: only then does it look. */
-    private boolean isSnapshotDue(SimNode node, RaftState raft, Undone undone) {
+    /** Returns whether a snapshot is due, and the node has applied entries since: only then does it look, and not before its start is on the disk. */
+    private boolean isSnapshotDue(SimNode node, RaftState raft, long now, Undone undone) {
         long applied = node.server().orElseThrow().state().applied();
         boolean due = applied - raft.snapshot().index() >= settings.snapshots().everyEntries();
-        if (!due || !undone.latest.equals(Optional.of(raft.snapshot()))) {
+        boolean isStarting = now - node.runningSince() < SNAPSHOT.toNanos() / 2;
+        if (!due || isStarting || !undone.latest.equals(Optional.of(raft.snapshot()))) {
             undone.latest = Optional.of(raft.snapshot());
             undone.applied = applied;
         }
