@@ -31,7 +31,9 @@ final class LogCompaction {
                 state.log().tailStart(state.snapshot().index(), state.settings().retainedEntries(), MAX_TAIL_BYTES);
         if (state.role() instanceof Leader leader) {
             for (Progress progress : leader.followers().all()) {
-                if (progress.active()) {
+                // A follower to which appends are deferred may have had nothing to answer since the last quorum check.
+                if (progress.active()
+                        || (progress.isPipelined() && progress.nextIndex() == progress.matchIndex() + 1)) {
                     index = Math.min(index, neededAfter(state, progress));
                 }
             }

@@ -193,6 +193,20 @@ class SnapshotInstallationTest {
                     .containsExactly(first.last());
         }
 
+        @Test
+        void keepsEntriesThatWereNotSentYet() {
+            cluster.elect(1);
+            long everywhere = cluster.state(1).log().lastIndex();
+            cluster.timeout(1, Timeout.CHECK_QUORUM);
+            cluster.propose(1, "x");
+            cluster.receive(1, 2, new AppendAccepted(1, everywhere + 1, 0));
+            assertThat(cluster.intercept()).extracting(Envelope::to).doesNotContain(TestCluster.node(3));
+
+            assertThat(cluster.snapshot(1, 1000).index()).isEqualTo(everywhere + 1);
+
+            assertThat(cluster.state(1).log().base().index()).isEqualTo(everywhere);
+        }
+
         /** A follower that does not respond must not prevent log compaction. */
         @Test
         void keepsNoEntriesForASilentFollower() {
