@@ -122,6 +122,14 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- They simulate for minutes in one JVM, which pays for optimised code if that is made as the launcher has it made. -->
+          <argLine>${test.jvm.arguments} -XX:TieredStopAtLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=150000</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- They wait for much of the time. With more than two at once, nodes get too little of two processors to serve in time. -->

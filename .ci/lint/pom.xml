@@ -217,6 +217,9 @@
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
                 <!-- Unlike other compilers, this one runs for minutes. -->
                 <arg>-J-XX:TieredStopAtLevel=4</arg>
+                <!-- Thousands of methods are warm, and none is hot: with the usual inlining, compiling them takes as long as the checks. -->
+                <arg>-J-XX:FreqInlineSize=80</arg>
+                <arg>-J-XX:InlineSmallCode=1200</arg>
                 <!-- Enough memory for few collections. -->
                 <arg>-J-Xms1500m</arg>
                 <arg>-J-Xmn1g</arg>
