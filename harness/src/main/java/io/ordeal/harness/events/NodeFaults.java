@@ -66,6 +66,11 @@ final class NodeFaults {
 
     /** Adds an entry. Returns whether the cluster may need a new leader, although no node is worse off than before. */
     boolean add(NemesisEvent event) {
+        if (event.fault() instanceof Fault.FailDisks) {
+            // A rollback takes seconds, and goes on though disks are repaired meanwhile.
+            SortedSet<NodeName> injecting = harmed("disk, being injected");
+            var _ = event.ended() ? injecting.removeAll(event.nodes()) : injecting.addAll(event.nodes());
+        }
         if (event.ended()) {
             return ended(event);
         }

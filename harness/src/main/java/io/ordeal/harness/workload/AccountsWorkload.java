@@ -14,7 +14,6 @@ import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Outcome;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -147,11 +146,9 @@ public final class AccountsWorkload extends NamedWorkload {
     private static Repeat access(String key, long password, SplittableRandom random) {
         String method = one(random, "GET", "GET", "GET", "PUT", "POST", "DELETE");
         String path = one(random, "/a", "/a", "/ab", "/a/b", "/b");
-        var parameters = new TreeMap<String, Object>(Map.of("password", password, "method", method, "path", path));
-        if (random.nextInt(3) == 0 && !method.startsWith("P")) {
-            parameters.put("recursive", true);
-        }
-        return new KeyedValue(key, parameters).repeat("access");
+        return random.nextInt(3) == 0 && !method.startsWith("P")
+                ? request("access", key, "password", password, "method", method, "path", path, "recursive", true)
+                : request("access", key, "password", password, "method", method, "path", path);
     }
 
     private static String one(SplittableRandom random, String... choices) {

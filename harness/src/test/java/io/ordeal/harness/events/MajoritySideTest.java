@@ -9,6 +9,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,28 @@ class MajoritySideTest {
         }
         assertThat(sides("clock one jump +5s: n2")).containsExactly("0-2 n1 n2 n3 n4 n5");
         assertThat(sides("kill majority: n1 n2 n3")).containsExactly("0-1 n1 n2 n3 n4 n5");
+    }
+
+    @Test
+    void rollbackLastsUntilItEndsThoughDisksAreRepaired() {
+        Map<String, Object> rollback = Map.of("fault", "disk one rollback", "does", "n2");
+        Map<String, Object> repair = Map.of("fault", "repair-disks", "does", "");
+        var history = History.of(List.of(
+                new Disturbance(0, 1000, "x", rollback),
+                new Disturbance(1, 2000, "x", repair),
+                new Disturbance(2, 2000, "x", ended(repair)),
+                new Disturbance(3, 5000, "x", ended(rollback)),
+                new Disturbance(4, 6000, "phase", "recovery")));
+
+        assertThat(MajoritySide.in(history, FIVE))
+                .extracting(MajoritySide::from)
+                .containsExactly(0L, 5000L);
+    }
+
+    private static Map<String, Object> ended(Map<String, Object> begun) {
+        var ended = new TreeMap<>(begun);
+        ended.putAll(Map.of("effect", true, "evidence", Map.of()));
+        return ended;
     }
 
     @Test
