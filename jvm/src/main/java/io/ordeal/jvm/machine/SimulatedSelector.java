@@ -18,10 +18,14 @@ import java.util.Set;
 /** Waits for channels. Its sets keep the order of registration, so that nothing depends on hash codes. */
 final class SimulatedSelector extends AbstractSelector {
 
+    /** Netty polls through the last microseconds before a timer is due. After so many polls it lets time pass, which stands still while it runs. */
+    private static final int MOST_POLLS = 4;
+
     private final Set<SelectionKey> keys = new LinkedHashSet<>();
     private final Set<SelectionKey> selected = new LinkedHashSet<>();
     private final Signal changed = new Signal();
     private boolean woken;
+    private int polls;
 
     /** A channel that can be selected. */
     interface Selectable {
@@ -123,6 +127,9 @@ final class SimulatedSelector extends AbstractSelector {
     @Override
     public int selectNow() {
         requireOpen();
+        if (++polls % MOST_POLLS == 0) {
+            Thread.yield();
+        }
         woken = false;
         return update();
     }
@@ -135,6 +142,7 @@ final class SimulatedSelector extends AbstractSelector {
     @Override
     public int select(long timeout) throws IOException {
         requireOpen();
+        polls = 0;
         long deadline = Signal.deadline(timeout);
         int updated = update();
         try {
