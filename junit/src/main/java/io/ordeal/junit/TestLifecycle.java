@@ -60,9 +60,14 @@ final class TestLifecycle {
         Class<?> test = classes.getLast();
         Predicate<Method> isTest = each -> each.getName().equals(name) && each.getParameterCount() == arguments.length;
         Method method = ReflectionSupport.findMethods(test, isTest, BOTTOM_UP).getFirst();
-        for (Class<?> type : classes) {
-            AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, Ordeal.class)
-                    .forEach(Ordeal::start);
+        List<Ordeal> clusters = classes.stream()
+                .flatMap(type ->
+                        AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class, Ordeal.class)
+                                .stream())
+                .toList();
+        // The nodes of several have the same names, so that only the one starts that the test runs.
+        if (clusters.size() == 1) {
+            clusters.getFirst().start();
         }
         if (before(BeforeAll.class)) {
             if (before(BeforeEach.class)) {

@@ -60,7 +60,7 @@ public final class ProgramNodes {
     private void checkIsFree(NodeName node, Program program) {
         if (program.ports().stream().anyMatch(port -> simulation.network().accepts(node.value(), port))) {
             throw new IllegalStateException(
-                    "there is another node %s; a test class can have one simulated cluster".formatted(node));
+                    "there is another node %s; a test can use one simulated cluster".formatted(node));
         }
     }
 

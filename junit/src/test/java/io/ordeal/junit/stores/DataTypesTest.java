@@ -10,8 +10,6 @@ import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.junit.stores.TextClient.Flaw;
 import io.ordeal.jvm.Program;
-import io.ordeal.jvm.ProgramNodes;
-import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,6 +32,10 @@ class DataTypesTest {
 
     @RegisterExtension
     static final Ordeal STORE = Ordeal.processes(
+            1, (_, _) -> Program.ofTest().main(TextServer.class).port(TextServer.PORT));
+
+    @RegisterExtension
+    static final Ordeal ANOTHER = Ordeal.processes(
             1, (_, _) -> Program.ofTest().main(TextServer.class).port(TextServer.PORT));
 
     static final Map<String, Function<Flaw, KeyedTest<TextClient, ?>>> KINDS = new LinkedHashMap<>();
@@ -179,17 +181,17 @@ class DataTypesTest {
     }
 
     @Test
-    void classHasOneCluster() {
+    void onlyOneOfTwoClustersRuns() {
         assertThat(STORE.identifiers(node -> new TextClient(node, Flaw.NONE))
                         .next((store, sequence) -> number(store.update(sequence, text -> "" + (number(text) + 1))))
                         .under()
                         .run(Duration.ofSeconds(1)))
                 .isValid();
-        var another = new TreeMap<>(Map.of(
-                new NodeName("n1"), Program.ofTest().main(TextServer.class).port(TextServer.PORT)));
         assertThatIllegalStateException()
-                .isThrownBy(() -> ProgramNodes.start(another))
-                .withMessage("there is another node n1; a test class can have one simulated cluster");
+                .isThrownBy(() -> ANOTHER.identifiers(node -> new TextClient(node, Flaw.NONE))
+                        .next((_, _) -> 1L)
+                        .run())
+                .withMessage("there is another node n1; a test can use one simulated cluster");
     }
 
     @Test
