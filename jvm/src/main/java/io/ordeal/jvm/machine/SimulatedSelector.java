@@ -125,6 +125,7 @@ final class SimulatedSelector extends AbstractSelector {
     }
 
     @Override
+    @SuppressWarnings("ThreadPriorityCheck") // The simulation is the scheduler.
     public int selectNow() {
         requireOpen();
         if (++polls % MOST_POLLS == 0) {
