@@ -156,8 +156,10 @@ final class ProgressInvariant {
     }
 
     private Optional<String> checkWithSoundDisk(SimNode node, RaftState raft, long now, Undone undone) {
-        // A node that has just been resumed, or whose disk works again, has yet to look at its requests.
-        Optional<String> unanswered = unanswered(node).filter(_ -> node.disk().isSound());
+        // A node may begin with a request only when it is resumed. One whose disk works again has yet to look at its
+        // requests.
+        Optional<String> unanswered =
+                unanswered(node).filter(_ -> node.disk().isSound() && now - node.runningSince() > ANSWER.toNanos());
         undone.answer = duty(undone.answer, unanswered.isPresent(), unanswered, now);
         if (isLate(undone.answer, settings.election(), now)) {
             return unanswered;
