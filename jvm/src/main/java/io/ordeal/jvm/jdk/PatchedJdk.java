@@ -138,6 +138,8 @@ public record PatchedJdk(Path folder) {
                 "-Djava.nio.channels.spi.SelectorProvider=io.ordeal.jvm.machine.SimulatedSelectorProvider",
                 // All processes would share connections that are kept.
                 "-Dhttp.keepAlive=false",
+                // What Netty finds of leaks depends on when garbage is collected.
+                "-Dio.netty.leakDetection.level=disabled",
                 // Native code would use the network of the machine.
                 "-Dio.netty.transport.noNative=true"));
         return options;

@@ -36,7 +36,9 @@ public final class Decisions {
 
     /** @param what describes it, should it differ */
     void add(long now, SimulatedProcess process, long number, String kind, Supplier<String> what) {
-        trace.ifPresent(telling -> telling.add(now, process, kind, what));
+        if (trace.isPresent()) {
+            trace.get().add(now, process, kind, what);
+        }
         hash = (hash * PRIME ^ now) * PRIME ^ number;
         if (count == hashes.length) {
             hashes = Arrays.copyOf(hashes, 2 * count);

@@ -283,18 +283,16 @@ public final class ProgramSimulation implements Simulator {
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // There is one carrier at a time.
     private void step() {
-        unblock();
+        if (!atMonitors.isEmpty()) {
+            unblock();
+        }
         timers.runUntil(now);
         if (ready.isEmpty()) {
             now = Math.max(now, timers.next());
             return;
         }
         Slice slice = ready.remove(random.nextInt(ready.size()));
-        if (slice.process().isOver()) {
-            return;
-        }
-        if (slice.process().isPaused()) {
-            slice.process().stop(slice);
+        if (!slice.process().admits(slice)) {
             return;
         }
         slices++;
@@ -302,7 +300,7 @@ public final class ProgramSimulation implements Simulator {
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
         running = slice;
-        decided(slice.process(), slice.thread().threadId(), THREAD, () -> ProcessTrace.describe(slice.thread()));
+        decided(slice.process(), slice.thread().threadId(), THREAD, slice);
         if (slice.carrier() != null) {
             carrier = slice.carrier();
             LockSupport.unpark(slice.carrier());

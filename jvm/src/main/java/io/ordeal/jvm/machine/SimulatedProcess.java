@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public final class SimulatedProcess implements Executor {
     private boolean paused;
 
     /**
-     * A thread that can go on.
+     * A thread that can go on. It supplies its description.
      *
      * @param carrier where the thread is, if it has blocked although it cannot leave its carrier
      */
@@ -57,7 +58,13 @@ public final class SimulatedProcess implements Executor {
             SimulatedProcess process,
             Thread thread,
             Runnable run,
-            @Nullable Thread carrier) {}
+            @Nullable Thread carrier) implements Supplier<String> {
+
+        @Override
+        public String get() {
+            return ProcessTrace.describe(thread);
+        }
+    }
 
     /**
      * @param clock of the host, which goes on when the process is started again
@@ -198,8 +205,12 @@ public final class SimulatedProcess implements Executor {
         return ready;
     }
 
-    void stop(Slice slice) {
-        stopped.add(slice);
+    /** Returns whether a thread of it may run now. While it is paused, it keeps the thread for later. */
+    boolean admits(Slice slice) {
+        if (paused && !over) {
+            stopped.add(slice);
+        }
+        return !paused && !over;
     }
 
     @Override

@@ -21,9 +21,12 @@ final class SimulatedSelector extends AbstractSelector {
     /** Netty polls through the last microseconds before a timer is due. After so many polls it lets time pass, which stands still while it runs. */
     private static final int MOST_POLLS = 4;
 
-    private final Set<SelectionKey> keys = new LinkedHashSet<>();
+    private final Set<Key> keys = new LinkedHashSet<>();
     private final Set<SelectionKey> selected = new LinkedHashSet<>();
     private final Signal changed = new Signal();
+    /** The keys once more, since each poll goes through them. */
+    private Key[] polled = {};
+
     private boolean woken;
     private int polls;
 
@@ -43,11 +46,13 @@ final class SimulatedSelector extends AbstractSelector {
     private final class Key extends AbstractSelectionKey {
 
         private final AbstractSelectableChannel channel;
+        private final Selectable selectable;
         private int interest;
         private int ready;
 
         Key(AbstractSelectableChannel channel, int interest) {
             this.channel = channel;
+            this.selectable = (Selectable) channel;
             this.interest = interest;
         }
 
@@ -92,7 +97,7 @@ final class SimulatedSelector extends AbstractSelector {
 
         /** Returns whether it became ready for more. */
         private boolean update() {
-            int now = isValid() ? ((Selectable) channel).ready() & interest : 0;
+            int now = isValid() ? selectable.ready() & interest : 0;
             if (now == 0) {
                 return false;
             }
@@ -107,7 +112,8 @@ final class SimulatedSelector extends AbstractSelector {
         var key = new Key(channel, operations);
         key.attach(attachment);
         keys.add(key);
-        changed.follow(((Selectable) channel).changed());
+        polled = keys.toArray(Key[]::new);
+        changed.follow(key.selectable.changed());
         changed.raise();
         return key;
     }
@@ -168,16 +174,17 @@ final class SimulatedSelector extends AbstractSelector {
             cancelledKeys().clear();
         }
         int updated = 0;
-        for (SelectionKey key : keys) {
-            updated += ((Key) key).update() ? 1 : 0;
+        for (Key key : polled) {
+            updated += key.update() ? 1 : 0;
         }
         return updated;
     }
 
     private void forget(Key key) {
         deregister(key);
-        changed.unfollow(((Selectable) key.channel).changed());
+        changed.unfollow(key.selectable.changed());
         keys.remove(key);
+        polled = keys.toArray(Key[]::new);
         selected.remove(key);
     }
 
@@ -191,7 +198,7 @@ final class SimulatedSelector extends AbstractSelector {
     @Override
     protected void implCloseSelector() {
         wakeup();
-        List.copyOf(keys).forEach(key -> forget((Key) key));
+        List.copyOf(keys).forEach(this::forget);
     }
 
     private void requireOpen() {
