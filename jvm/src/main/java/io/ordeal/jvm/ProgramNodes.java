@@ -42,9 +42,9 @@ public final class ProgramNodes {
     }
 
     /**
-     * Starts a node for each program, and waits until all accept clients.
+     * Starts a node for each program, and waits until all have opened their ports. What becomes of a node after that is for the test to judge.
      *
-     * @throws IllegalStateException if one does not, or if nodes with these names are running; the message has what it has printed last
+     * @throws IllegalStateException if one does not, if all have ended, or if nodes with these names are running; the message has what it has printed last
      */
     public static ProgramNodes start(SortedMap<NodeName, Program> programs) {
         var nodes = new ProgramNodes(programs);
@@ -54,6 +54,11 @@ public final class ProgramNodes {
             nodes.start(name);
         });
         programs.keySet().forEach(nodes::awaitPorts);
+        if (nodes.processes.values().stream().allMatch(SimulatedProcess::isOver)
+                && !programs.firstEntry().getValue().ports().isEmpty()) {
+            NodeName first = programs.firstKey();
+            throw nodes.notStarted(first, ended(nodes.process(first)) + " just after its start, like all nodes");
+        }
         return nodes;
     }
 
@@ -67,22 +72,21 @@ public final class ProgramNodes {
     private void awaitPorts(NodeName node) {
         long latest = simulation.now() + START_LIMIT.toNanos();
         for (int port : program(node).ports()) {
-            while (!simulation.network().accepts(node.value(), port)) {
+            while (!process(node).hasOpened(port)) {
                 if (process(node).isOver() || simulation.now() > latest) {
-                    String output =
-                            DEEP_FRAMES.matcher(simulation.output(node.value())).replaceAll("$1\t...\n");
-                    throw new IllegalStateException("%s %s without accepting clients on port %s; it has printed:\n%s"
-                            .formatted(
-                                    node,
-                                    process(node).isOver()
-                                            ? ended(process(node))
-                                            : "ran for " + START_LIMIT.toSeconds() + " s",
-                                    port,
-                                    output.substring(Math.max(0, output.length() - OUTPUT_SHOWN))));
+                    String what =
+                            process(node).isOver() ? ended(process(node)) : "ran for " + START_LIMIT.toSeconds() + " s";
+                    throw notStarted(node, what + " without accepting clients on port " + port);
                 }
                 simulation.sleep(POLL_NANOS);
             }
         }
+    }
+
+    private IllegalStateException notStarted(NodeName node, String what) {
+        String output = DEEP_FRAMES.matcher(simulation.output(node.value())).replaceAll("$1\t...\n");
+        return new IllegalStateException("%s %s; it has printed:\n%s"
+                .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN))));
     }
 
     private static String ended(SimulatedProcess process) {

@@ -92,6 +92,10 @@ final class RequestTrial extends OperationTrial {
 
     @Override
     String problem(Op op, TrialStep step, Result result) {
+        if (!(last instanceof Reply.Answered)) {
+            return "%s gives %s to %s. See its output in the run's folder, and check the port"
+                    .formatted(node, text(last), request);
+        }
         StoreOperation operation = DescribedWorkloads.operation(calls.workload(), op);
         return "line %s: %s answers %s with %s, %s"
                 .formatted(store.of(operation).line(), node, request, text(last), remedy(operation, step, result));

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.DataInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.h2.Driver;
 import org.junit.jupiter.api.Test;
@@ -145,6 +147,30 @@ class SimulatedStoreTest {
     @Test
     void longStackTraceDoesNotHideWhyProgramEnded() throws IOException {
         assertThat(test("main: " + Failing.class.getName()).err()).contains("IllegalStateException: no such setting");
+    }
+
+    /** Those nodes that are named end as soon as they have opened their port. */
+    public static final class ShortLived {
+        public static void main(String[] arguments) throws Exception {
+            if (arguments[0].contains(arguments[1])) {
+                Thread.sleep(15);
+                new ServerSocket(8080).close();
+                throw new IllegalStateException("two leaders");
+            }
+            CarelessStore.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+        }
+    }
+
+    @Test
+    void nodeThatHasOpenedItsPortHasStartedUnlessAllEnd() throws IOException {
+        String program = "main: " + ShortLived.class.getName() + "\narguments: %s $node $others...";
+        CommandResult one = test(program.formatted("n1"), "--faults", "none", "--nodes", "2");
+        assertThat(one.err())
+                .contains("n1 gives no answer (Connection refused) to GET /keys/")
+                .doesNotContain("absent");
+        CommandResult all = test(program.formatted("n1n2"), "--faults", "none", "--nodes", "2");
+        assertThat(all.code()).as("%s", all).isEqualTo(255);
+        assertThat(all.err()).contains("just after its start, like all nodes", "two leaders");
     }
 
     @Test

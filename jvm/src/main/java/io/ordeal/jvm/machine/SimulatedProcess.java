@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Driver;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Executor;
@@ -33,6 +34,7 @@ public final class SimulatedProcess implements Executor {
     private final List<Closeable> locks = new ArrayList<>();
     private final List<Driver> drivers = new ArrayList<>();
     private final List<Thread> hooks = new ArrayList<>();
+    private final BitSet openedPorts = new BitSet();
     private final ProcessClock clock;
 
     /** Threads that could go on if the process were not paused. */
@@ -119,6 +121,15 @@ public final class SimulatedProcess implements Executor {
 
     public boolean isPaused() {
         return paused;
+    }
+
+    void opened(int port) {
+        openedPorts.set(port);
+    }
+
+    /** Returns whether it has listened on a port, even if it no longer does. */
+    public boolean hasOpened(int port) {
+        return openedPorts.get(port);
     }
 
     ForkJoinPool commonPool() {

@@ -195,6 +195,7 @@ public final class VirtualNetwork {
         var bound = new InetSocketAddress(address == null ? new InetSocketAddress(0).getAddress() : address, chosen);
         var listener = new TcpListener(this, process, bound);
         listeners.put(key(process.host(), chosen), listener);
+        process.opened(chosen);
         return listener;
     }
 
