@@ -8,9 +8,11 @@ import io.ordeal.server.api.Request;
 import io.ordeal.server.node.SnapshotSettings;
 import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +29,7 @@ class ProgressInvariantTest {
         leader = client.leader();
     }
 
-    /** Returns what is found when its state is the same after some time, in which it has applied a write. */
-    private Optional<String> violation(Duration later, Grudge grudge, int everyEntries) {
-        SimNode node = cluster.hosts().named(leader);
-        RaftState raft = Objects.requireNonNull(node.raft());
+    private ProgressInvariant invariant(Grudge grudge, int everyEntries) {
         SimSettings drawn = SimSettings.draw(new SplittableRandom(1));
         var settings = new SimSettings(
                 drawn.heartbeat(),
@@ -46,11 +45,20 @@ class ProgressInvariantTest {
                 0);
         var network = new SimNetwork(cluster.timeline(), settings, new SplittableRandom(1));
         network.cut(grudge);
-        var invariant = new ProgressInvariant(network, cluster.hosts(), settings);
-        long begin = cluster.timeline().nanos();
+        return new ProgressInvariant(network, cluster.hosts(), settings);
+    }
+
+    /** Returns what is found when its state is the same after some time, in which it has applied a write. */
+    private Optional<String> violation(Duration later, Grudge grudge, int everyEntries) {
+        return violation(invariant(grudge, everyEntries), cluster.timeline().nanos(), Duration.ofSeconds(1), later);
+    }
+
+    private Optional<String> violation(ProgressInvariant invariant, long begin, Duration untilWrite, Duration later) {
+        SimNode node = cluster.hosts().named(leader);
+        RaftState raft = Objects.requireNonNull(node.raft());
         assertThat(invariant.violation(node, raft, begin)).isEmpty();
         client.request(leader, "PUT", "/v2/keys/a", "value=1");
-        long written = begin + Duration.ofSeconds(1).toNanos();
+        long written = begin + untilWrite.toNanos();
         assertThat(invariant.violation(node, raft, written)).isEmpty();
         return invariant.violation(node, raft, written + later.toNanos());
     }
@@ -80,6 +88,31 @@ class ProgressInvariantTest {
         node.resume();
         client.sleep(Duration.ofSeconds(1));
         assertThat(ProgressInvariant.unanswered(node)).isEmpty();
+    }
+
+    @Test
+    void timeForAnswerCountsFromStartOrEndOfPause() {
+        SimNode node = cluster.hosts().named(leader);
+        RaftState raft = Objects.requireNonNull(node.raft());
+        node.call(Request.of("GET", "/v2/keys/a?quorum=true"), _ -> {});
+        node.pause();
+        client.sleep(Duration.ofSeconds(9));
+        ProgressInvariant invariant = invariant(Grudge.NONE, 1000);
+        LongFunction<Optional<String>> afterSeconds = seconds -> invariant.violation(
+                node, raft, node.runningSince() + Duration.ofSeconds(seconds).toNanos());
+
+        assertThat(List.of(afterSeconds.apply(0), afterSeconds.apply(1), afterSeconds.apply(9)))
+                .allMatch(Optional::isEmpty);
+        assertThat(afterSeconds.apply(10)).get().asString().contains("has not answered");
+    }
+
+    @Test
+    void snapshotIsNotDueForWhatIsAppliedAtTheStart() {
+        long start = cluster.hosts().named(leader).runningSince();
+        assertThat(violation(invariant(Grudge.NONE, 1), start, Duration.ofMillis(400), Duration.ofSeconds(2)))
+                .isEmpty();
+        assertThat(violation(invariant(Grudge.NONE, 1), start, Duration.ofMillis(600), Duration.ofSeconds(2)))
+                .isPresent();
     }
 
     @Test
