@@ -38,6 +38,7 @@ record SimulatedTest(UserTest test, List<Object> arguments) {
         int processes = Runtime.getRuntime().availableProcessors();
         int block = Math.min(SEEDS_OF_PROCESS, Math.ceilDiv(seeds, processes));
         long next = first;
+        long tried = 0;
         var running = new LinkedHashMap<Path, Process>();
         try {
             while (next < end || !running.isEmpty()) {
@@ -45,35 +46,55 @@ record SimulatedTest(UserTest test, List<Object> arguments) {
                     Path folder = VirtualDisk.newFolder();
                     running.put(folder, start(folder, next, Math.min(next + block, end)));
                 }
-                awaitEnd(running);
+                tried += awaitEnd(running, tried);
             }
         } finally {
             running.values().forEach(Process::destroyForcibly);
         }
     }
 
-    /** Waits until one of the processes has ended. */
-    private static void awaitEnd(Map<Path, Process> running) throws IOException, InterruptedException {
+    /**
+     * Waits until one of the processes has ended, and returns how many seeds it has tried.
+     *
+     * @param before the number of seeds that those have tried which have ended before
+     */
+    private static long awaitEnd(Map<Path, Process> running, long before) throws IOException, InterruptedException {
         while (true) {
             for (Path folder : List.copyOf(running.keySet())) {
                 Process process = Objects.requireNonNull(running.get(folder));
                 if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                    long runs = before
+                            + running.keySet().stream()
+                                    .mapToLong(SimulatedTest::tried)
+                                    .sum();
                     running.remove(folder);
                     try {
-                        requireSuccess(process.exitValue(), folder.resolve(SimulationProcess.FAILURE));
+                        requireSuccess(process.exitValue(), folder, runs);
+                        return tried(folder);
                     } finally {
                         RunFolder.remove(folder);
                     }
-                    return;
                 }
             }
         }
     }
 
-    private static void requireSuccess(int status, Path failure) throws IOException {
+    private static long tried(Path folder) {
+        return folder.resolve(SimulationProcess.TRIED).toFile().length();
+    }
+
+    private static void requireSuccess(int status, Path folder, long runs) throws IOException {
+        Path broken = folder.resolve(SimulationProcess.BROKEN);
+        if (Files.exists(broken)) {
+            throw new IllegalStateException("The test cannot be simulated: " + Files.readString(broken));
+        }
+        Path failure = folder.resolve(SimulationProcess.FAILURE);
         if (Files.exists(failure)) {
             try (var in = new ObjectInputStream(Files.newInputStream(failure))) {
-                throw (SimulationProcess.Failure) in.readObject();
+                var first = (SimulationProcess.Failure) in.readObject();
+                throw BuildEnvironment.seed().isPresent()
+                        ? first
+                        : new SimulationProcess.Failure("%s%n  runs:   %s".formatted(first.getMessage(), runs), first);
             } catch (ClassNotFoundException e) {
                 throw new IOException(e);
             }

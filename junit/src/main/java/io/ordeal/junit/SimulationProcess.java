@@ -16,6 +16,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,12 @@ final class SimulationProcess {
 
     /** Name of the file that says how the test has failed. */
     static final String FAILURE = "failure";
+
+    /** Name of the file that has a byte for each seed that was tried. */
+    static final String TRIED = "tried";
+
+    /** Name of the file that says why the test could not be simulated. */
+    static final String BROKEN = "broken";
 
     /** Name of the file with the arguments of the test method. */
     static final String ARGUMENTS = "arguments";
@@ -72,7 +79,7 @@ final class SimulationProcess {
         try {
             process.trySeeds(Long.parseLong(arguments[3]), Long.parseLong(arguments[4]));
         } catch (IOException e) {
-            process.write(new Failure("The test cannot be simulated: " + e, e));
+            Files.writeString(process.folder.resolve(BROKEN), e.toString());
         }
         System.exit(0); // Threads of the simulations are left.
     }
@@ -80,6 +87,7 @@ final class SimulationProcess {
     private void trySeeds(long first, long end) throws IOException, InterruptedException {
         for (long seed = first; seed < end; seed++) {
             Outcome outcome = simulate(seed, null);
+            Files.write(folder.resolve(TRIED), new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             if (outcome.thrown != null) {
                 Outcome again = simulate(seed, outcome.decisions);
                 write(Boolean.getBoolean(SHRINK) ? shrink(seed, outcome) : outcome, again);
@@ -178,17 +186,13 @@ final class SimulationProcess {
                                         .formatted()
                                 + difference)
                 .orElse("");
-        write(new Failure(message(thrown) + faults(failed.schedule) + repeats, thrown));
+        try (var out = new ObjectOutputStream(Files.newOutputStream(folder.resolve(FAILURE)))) {
+            out.writeObject(new Failure(message(thrown) + faults(failed.schedule) + repeats, thrown));
+        }
     }
 
     private static String message(Throwable thrown) {
         return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
-    }
-
-    private void write(Failure failure) throws IOException {
-        try (var out = new ObjectOutputStream(Files.newOutputStream(folder.resolve(FAILURE)))) {
-            out.writeObject(failure);
-        }
     }
 
     /** Returns the faults as the property {@code ordeal.schedule} takes them. */

@@ -42,4 +42,7 @@ public @interface PublishedBug {
 
     /** The setting or version that {@code staysValid} tests. */
     String valid();
+
+    /** With how many seeds {@code staysValid} is simulated: more than it usually takes to find the bug. */
+    int seeds() default 2;
 }

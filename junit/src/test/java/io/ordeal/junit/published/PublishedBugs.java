@@ -26,10 +26,13 @@ final class PublishedBugs {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** Simulations try so many seeds until one shows the bug. */
+    private static final int MOST_SEEDS = 100;
+
     private PublishedBugs() {}
 
     /** @param arguments a file for the answer; then nothing to list all bugs, or the class and the method of a test to perform */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         Object answer = arguments.length == 1 ? all() : perform(arguments[1], arguments[2]);
         JSON.writeValue(new File(arguments[0]), answer);
         System.exit(0); // Clients of stores may have left threads.
@@ -68,7 +71,11 @@ final class PublishedBugs {
                 .toLowerCase(Locale.ROOT);
     }
 
-    private static Result perform(String type, String method) {
+    private static Result perform(String type, String method) throws ClassNotFoundException {
+        int seeds = method.equals("isFound")
+                ? MOST_SEEDS
+                : Class.forName(type).getAnnotation(PublishedBug.class).seeds();
+        System.setProperty("ordeal.seeds", Integer.toString(seeds));
         var listener = new Listener();
         LauncherFactory.create()
                 .execute(

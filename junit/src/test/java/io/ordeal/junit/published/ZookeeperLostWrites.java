@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.jvm.Program;
+import java.time.Duration;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         link = "https://github.com/apache/zookeeper/pull/2254",
         fault = "kill",
         anomaly = "every read that begins later must return",
-        valid = "3.9.4")
+        valid = "3.9.4",
+        seeds = 12)
 class ZookeeperLostWrites {
     static final String CONFIG = """
             tickTime=200
@@ -69,6 +71,6 @@ class ZookeeperLostWrites {
                         .map(name -> name.substring(set.length() + 1))
                         .toList())
                 .schedule("1.5s kill one; 1.6s kill one; 3.5s start one; 3.6s kill one; 3.8s start one; 6s start")
-                .run();
+                .run(Duration.ofSeconds(7));
     }
 }

@@ -24,6 +24,9 @@ public final class Artifacts {
 
     private static final Pattern PUBLISHED = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+");
 
+    /** Some builds of Maven print these even in batch mode. */
+    private static final Pattern COLORS = Pattern.compile("\\e\\[[0-9;]*m");
+
     /** At the end of a path: all jars of a folder. */
     private static final String ALL = "/*";
 
@@ -168,11 +171,13 @@ public final class Artifacts {
                 .start();
         String output = new String(maven.getInputStream().readAllBytes(), Charset.defaultCharset());
         if (maven.waitFor() != 0) {
-            throw new IOException("Maven cannot find the jars of a program:%n%s".formatted(output.strip()));
+            throw new IOException("Maven cannot find the jars of a program:%n%s"
+                    .formatted(COLORS.matcher(output).replaceAll("").strip()));
         }
         return paths(Files.readString(found));
     }
 
+    /** A version that is named takes the place of those that other jars ask for, which then need not exist. */
     private static String pom(List<String> artifacts) {
         var dependencies = new StringBuilder();
         for (String artifact : artifacts) {
@@ -183,7 +188,8 @@ public final class Artifacts {
         return """
                 <project>
                   <modelVersion>4.0.0</modelVersion><groupId>io.ordeal</groupId><artifactId>program</artifactId><version>1</version>
-                  <dependencies>%s</dependencies>
+                  <dependencyManagement><dependencies>%1$s</dependencies></dependencyManagement>
+                  <dependencies>%1$s</dependencies>
                 </project>
                 """.formatted(dependencies);
     }

@@ -3,6 +3,8 @@ package io.ordeal.lab.published;
 import io.ordeal.lab.scoreboard.ResultFile;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What came of all tries to find a bug.
@@ -29,12 +31,18 @@ public record BugResult(PublishedBug bug, String harness, List<TestResult> found
 
     /** Returns the median time until the bug was found, such as {@code 12 s}; empty if it never was. */
     String time() {
-        double[] seconds = found.stream()
-                .filter(TestResult::passed)
-                .mapToDouble(TestResult::seconds)
-                .sorted()
-                .toArray();
-        return seconds.length == 0 ? "" : text(seconds[(seconds.length - 1) / 2]);
+        return median(TestResult::seconds).map(BugResult::text).orElse("");
+    }
+
+    /** Returns the same for the number of runs. */
+    String runs() {
+        return median(TestResult::runs).map(String::valueOf).orElse("");
+    }
+
+    private <T extends Comparable<T>> Optional<T> median(Function<TestResult, T> figure) {
+        List<T> sorted =
+                found.stream().filter(TestResult::passed).map(figure).sorted().toList();
+        return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted.get((sorted.size() - 1) / 2));
     }
 
     /** Returns a time as text, in whole seconds. */

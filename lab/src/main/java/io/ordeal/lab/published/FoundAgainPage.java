@@ -22,12 +22,13 @@ public final class FoundAgainPage {
 
     private static String line(BugResult result) {
         PublishedBug bug = result.bug();
-        return "| [`%s`](#%s) | %s | %s | %s | %s | %s |%n"
+        return "| [`%s`](#%s) | %s | %s | %s | %s | %s | %s |%n"
                 .formatted(
                         bug.name(),
                         bug.name(),
                         bug.system(),
                         BugResult.count(result.found()),
+                        result.runs(),
                         result.time(),
                         bug.valid(),
                         BugResult.count(result.valid()));

@@ -21,9 +21,6 @@ public record PublishedBugTests(Path junit, String classPath) {
 
     private static final String RUNNER = "io.ordeal.junit.published.PublishedBugs";
 
-    /** Simulations try so many seeds until one shows the bug. */
-    private static final String SEEDS = "-Dordeal.seeds=100";
-
     private static final String CLASS_PATH = "target/test-classpath.txt";
 
     /** Compiles the tests, with all that they need. */
@@ -59,34 +56,32 @@ public record PublishedBugTests(Path junit, String classPath) {
 
     /** Returns all bugs, by name. */
     public List<PublishedBug> bugs() throws IOException, InterruptedException {
-        return JSON.readerForListOf(PublishedBug.class).readValue(answer(List.of(), List.of()));
+        return JSON.readerForListOf(PublishedBug.class).readValue(answer(List.of()));
     }
 
     /** Tests the system with the bug, which has to be found. */
     public TestResult find(PublishedBug bug) throws IOException, InterruptedException {
-        return perform(bug, "isFound", List.of(SEEDS));
+        return perform(bug, "isFound");
     }
 
     /** Tests the system without the bug, which has to pass. */
     public TestResult validate(PublishedBug bug) throws IOException, InterruptedException {
-        return perform(bug, "staysValid", List.of());
+        return perform(bug, "staysValid");
     }
 
-    private TestResult perform(PublishedBug bug, String method, List<String> options)
-            throws IOException, InterruptedException {
-        TestResult result = JSON.readValue(answer(options, List.of(bug.test(), method)), TestResult.class);
+    private TestResult perform(PublishedBug bug, String method) throws IOException, InterruptedException {
+        TestResult result = JSON.readValue(answer(List.of(bug.test(), method)), TestResult.class);
         if (result.outcome() == TestResult.Outcome.BROKEN) {
             throw new IOException("the test of " + bug.name() + " could not be performed: " + result.message());
         }
         return result;
     }
 
-    private String answer(List<String> options, List<String> arguments) throws IOException, InterruptedException {
+    private String answer(List<String> arguments) throws IOException, InterruptedException {
         Path answer = Files.createTempFile("ordeal-test-", ".json");
         Path log = Files.createTempFile("ordeal-test-", ".log");
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx2g", "-cp", classPath));
-        command.addAll(options);
         command.add(RUNNER);
         command.add(answer.toString());
         command.addAll(arguments);

@@ -9,6 +9,8 @@ package io.ordeal.lab.published;
  */
 public record TestResult(Outcome outcome, String anomaly, String message, double seconds) {
 
+    private static final String RUNS = "  runs:";
+
     /** A test is broken if it could not be performed, for example without Docker. */
     public enum Outcome {
         PASSED,
@@ -18,6 +20,15 @@ public record TestResult(Outcome outcome, String anomaly, String message, double
 
     public boolean passed() {
         return outcome == Outcome.PASSED;
+    }
+
+    /** Returns the number of runs until the test failed. In containers it has one. */
+    int runs() {
+        return message.lines()
+                .filter(line -> line.startsWith(RUNS))
+                .map(line -> Integer.valueOf(line.substring(RUNS.length()).strip()))
+                .findFirst()
+                .orElse(1);
     }
 
     /** Returns what Ordeal says about the anomaly itself, without how to run the test again. */

@@ -24,12 +24,12 @@ class FoundAgainPageTest {
 
     @Test
     void pageHasWhatWasMeasured() {
-        var found =
-                new TestResult(PASSED, "lost", "Order 7 is lost.\nNo fault was in force.\n  again:  mvn test", 12.4);
+        var found = new TestResult(
+                PASSED, "lost", "Order 7 is lost.\nNo fault was in force.\n  again:  mvn test\n  runs:   7", 12.4);
         var missed = new TestResult(FAILED, "", "not found", 99);
         var valid = new TestResult(PASSED, "", "", 20);
         assertThat(FoundAgainPage.of(List.of(new BugResult(BUG, "dev", List.of(missed, found), List.of(valid, valid)))))
-                .contains("| [`shop-loss`](#shop-loss) | Shop 1 | 1 of 2 | 12 s | Shop 2 | 2 of 2 |\n")
+                .contains("| [`shop-loss`](#shop-loss) | Shop 1 | 1 of 2 | 7 | 12 s | Shop 2 | 2 of 2 |\n")
                 .contains("Shop 1: It loses orders. ([Jepsen, 2020](https://x))")
                 .contains("[`ShopLossIT.java`](../junit/src/test/java/shop/ShopLossIT.java)")
                 .endsWith("```\nOrder 7 is lost.\nNo fault was in force.\n```\n");
