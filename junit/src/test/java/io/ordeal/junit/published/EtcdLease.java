@@ -51,7 +51,8 @@ class EtcdLease {
                     client.put(key, value, key.hashCode());
                 })
                 .leader(node -> new EtcdClient(node).leads())
-                .schedule("1s pause leader; 11s resume; 13s calm")
-                .run(Duration.ofMinutes(4));
+                .keys(40) // It revokes 16 leases at a time, and the others when it is a follower.
+                .schedule("2s pause leader; 12s resume; 22s calm")
+                .run(Duration.ofSeconds(44));
     }
 }

@@ -7,6 +7,7 @@ import io.ordeal.junit.Transactions;
 import io.ordeal.junit.stores.DebianImage;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
@@ -44,9 +45,14 @@ class PostgresWriteSkew {
     static Transactions<Connection> transactions(Ordeal postgres) {
         return postgres.transactions(node -> SqlLists.connect(node, URL, Connection.TRANSACTION_SERIALIZABLE))
                 .perform((connection, txn) -> txn.run(
-                        list -> SqlLists.read(connection, list),
+                        list -> {
+                            // Others create and update a row between the snapshot and the read.
+                            Thread.sleep(ThreadLocalRandom.current().nextInt(20));
+                            return SqlLists.read(connection, list);
+                        },
                         (list, element) -> SqlLists.append(connection, list, element)))
-                .time(Duration.ofMinutes(5))
+                .clients(15)
+                .time(Duration.ofMinutes(1))
                 .under();
     }
 }

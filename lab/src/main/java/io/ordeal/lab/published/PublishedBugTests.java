@@ -81,7 +81,13 @@ public record PublishedBugTests(Path junit, String classPath) {
         Path answer = Files.createTempFile("ordeal-test-", ".json");
         Path log = Files.createTempFile("ordeal-test-", ".log");
         var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx2g", "-cp", classPath));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx2g",
+                // Clients do little, and the processors are for the nodes.
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath));
         command.add(RUNNER);
         command.add(answer.toString());
         command.addAll(arguments);
