@@ -66,7 +66,7 @@ final class PublishedBugs {
 
     /** Returns the name of a class as the command line has it: {@code postgres-write-skew} for {@code PostgresWriteSkewIT}. */
     private static String name(String type) {
-        return type.replaceFirst("IT$", "")
+        return type.replaceFirst("(IT|Test)$", "")
                 .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-")
                 .toLowerCase(Locale.ROOT);
     }

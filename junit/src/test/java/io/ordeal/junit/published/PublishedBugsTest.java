@@ -10,7 +10,7 @@ class PublishedBugsTest {
     void bugsAreNamedAfterTheirTests() {
         assertThat(PublishedBugs.all())
                 .extracting(bug -> bug.get("name"))
-                .contains("postgres-write-skew", "mariadb-repeatable-read");
+                .contains("postgres-write-skew", "mariadb-repeatable-read", "hsqldb-write-skew");
     }
 
     /** Both tests are what the command runs. */

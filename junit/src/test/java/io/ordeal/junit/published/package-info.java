@@ -1,6 +1,6 @@
 /**
  * Bugs that others have published about their systems or those of others, each in a test that finds it again. {@code ordeal found-again} runs
- * them; a class whose name ends with {@code IT} is also part of the build.
+ * them; a class whose name ends with {@code Test} or {@code IT} is also part of the build.
  */
 @NullMarked
 package io.ordeal.junit.published;

@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.ordeal.junit.Ordeal;
 import io.ordeal.jvm.Program;
 import java.io.IOException;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,19 @@ class SimulatedLifecycleTest {
                                 .getMessage()))
                 .doesNotHaveDuplicates()
                 .allMatch(store -> store.contains("target"));
+    }
+
+    @Test
+    void failureSaysHowManyRunsItTookUnlessItsSeedWasNamed() {
+        Properties before = (Properties) System.getProperties().clone();
+        System.clearProperty("ordeal.seed");
+        System.setProperty("ordeal.seeds", "1");
+        try {
+            assertThat(perform(Telling.class).getFailures().getFirst().getException())
+                    .hasMessageEndingWith("\n  runs:   1");
+        } finally {
+            System.setProperties(before);
+        }
     }
 
     static class Telling {

@@ -6,6 +6,7 @@ import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Transactions;
 import io.ordeal.jvm.Program;
 import java.sql.Connection;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         fault = "none",
         anomaly = "write skew",
         valid = "locks in place of MVCC")
-class HsqldbWriteSkew {
+class HsqldbWriteSkewTest {
     @RegisterExtension
     static final Ordeal WITH_MVCC = servers("mvcc");
 
@@ -26,18 +27,9 @@ class HsqldbWriteSkew {
 
     static Ordeal servers(String transactions) {
         String database = "file:$data/shop;hsqldb.write_delay=false;sql.syntax_mys=true;hsqldb.tx=" + transactions;
-        return Ordeal.processes(
-                1,
-                (name, others) -> Program.of("org.hsqldb:hsqldb:2.7.4")
-                        .main(
-                                "org.hsqldb.server.Server",
-                                "--address",
-                                "0.0.0.0",
-                                "--database.0",
-                                database,
-                                "--dbname.0",
-                                "shop")
-                        .port(9001));
+        String[] options = {"--address", "0.0.0.0", "--database.0", database, "--dbname.0", "shop"};
+        Program server = Program.of("org.hsqldb:hsqldb:2.7.4").main("org.hsqldb.server.Server", options);
+        return Ordeal.processes(1, (name, others) -> server.port(9001));
     }
 
     @Test
@@ -63,6 +55,7 @@ class HsqldbWriteSkew {
                 .perform((connection, txn) -> txn.run(
                         list -> SqlLists.read(connection, list),
                         (list, element) -> SqlLists.appendInMysql(connection, list, element)))
-                .schedule("2s kill n1; 3s start");
+                .time(Duration.ofSeconds(4))
+                .under();
     }
 }
