@@ -16,7 +16,7 @@ import org.testcontainers.containers.GenericContainer;
         published = "When a leader goes on after a pause, keys are deleted although clients have renewed their leases.",
         source = "etcd#15247",
         link = "https://github.com/etcd-io/etcd/issues/15247",
-        fault = "pause",
+        fault = "a pause of the leader, which hears of the next one half a second after it",
         anomaly = "read nil",
         valid = "leases that last longer than the pause")
 class EtcdLease {
@@ -51,8 +51,9 @@ class EtcdLease {
                     client.put(key, value, key.hashCode());
                 })
                 .leader(node -> new EtcdClient(node).leads())
-                .keys(40) // It revokes 16 leases at a time, and the others when it is a follower.
-                .schedule("2s pause leader; 12s resume; 22s calm")
-                .run(Duration.ofSeconds(44));
+                .keys(50) // It revokes 16 leases at a time, and the others when it is a follower.
+                .rate(150)
+                .schedule("3s partition isolate-leader; 3.2s pause leader; 13s resume; 13.6s heal; 24s calm")
+                .run(Duration.ofSeconds(25));
     }
 }

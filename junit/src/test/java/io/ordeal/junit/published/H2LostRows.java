@@ -6,6 +6,7 @@ import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.jvm.Program;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +61,6 @@ class H2LostRows {
                     }
                 })
                 .schedule("2s kill n1; 3s start")
-                .run();
+                .run(Duration.ofSeconds(5));
     }
 }
