@@ -42,6 +42,8 @@ class GaleraStaleRead {
         return GALERA.registers(node -> SqlLists.connect(node, URL + syncWait, Connection.TRANSACTION_REPEATABLE_READ))
                 .read(SqlLists::read)
                 .write(SqlLists::replace)
+                .keys(2)
+                .rate(2000) // A node is behind for a millisecond or two.
                 .under();
     }
 }
