@@ -67,6 +67,15 @@ public record Program(
         return new Program(jars, mainClass, arguments, ports, with(files, name, text), properties);
     }
 
+    /** Copies a text file, such as the configuration, into the folder of the node before its first start. */
+    public Program file(Path file) {
+        try {
+            return file(file.getFileName().toString(), Files.readString(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(file.toAbsolutePath() + " cannot be read as a text in UTF-8", e);
+        }
+    }
+
     /** Sets a system property. */
     public Program property(String name, String value) {
         return new Program(jars, mainClass, arguments, ports, files, with(properties, name, value));

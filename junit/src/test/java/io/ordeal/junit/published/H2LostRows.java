@@ -43,22 +43,15 @@ class H2LostRows {
     static Run run(String setting) {
         return H2.sets(node ->
                         DriverManager.getConnection(URL.formatted(node.getHost(), node.getFirstMappedPort()) + setting))
-                .add((connection, shop, id) -> {
-                    try (var insert = connection.prepareStatement("INSERT INTO orders VALUES (?, ?)")) {
-                        insert.setString(1, shop);
-                        insert.setString(2, id);
-                        insert.executeUpdate();
+                .add((h2, shop, id) ->
+                        h2.createStatement().execute("INSERT INTO orders VALUES ('%s', %s)".formatted(shop, id)))
+                .read((h2, shop) -> {
+                    var rows = h2.createStatement().executeQuery("SELECT id FROM orders WHERE shop = '" + shop + "'");
+                    var ids = new ArrayList<Integer>();
+                    while (rows.next()) {
+                        ids.add(rows.getInt(1));
                     }
-                })
-                .read((connection, shop) -> {
-                    try (var query = connection.prepareStatement("SELECT id FROM orders WHERE shop = ?")) {
-                        query.setString(1, shop);
-                        var ids = new ArrayList<Integer>();
-                        for (var rows = query.executeQuery(); rows.next(); ) {
-                            ids.add(rows.getInt(1));
-                        }
-                        return ids;
-                    }
+                    return ids;
                 })
                 .schedule("2s kill n1; 3s start")
                 .run(Duration.ofSeconds(5));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.jvm.Program;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,23 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         anomaly = {"failed (aborted), no poll can return it", "all of that transaction has taken effect"},
         valid = "Kafka 4.1.0 with transaction.version=2")
 class KafkaAbortedRead {
-    static final String CONFIG = """
-            process.roles=broker,controller
-            node.id=1
-            controller.quorum.voters=1@n1:9093
-            listeners=CLIENTS://:9092,BROKERS://:9094,CONTROLLERS://:9093
-            advertised.listeners=CLIENTS://n2:9092,BROKERS://n1:9094
-            listener.security.protocol.map=CLIENTS:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLERS:PLAINTEXT
-            inter.broker.listener.name=BROKERS
-            controller.listener.names=CONTROLLERS
-            log.dirs=$data
-            offsets.topic.replication.factor=1
-            transaction.state.log.replication.factor=1
-            transaction.state.log.min.isr=1
-            transaction.state.log.num.partitions=1
-            transaction.abort.timed.out.transaction.cleanup.interval.ms=1000
-            """;
-
     @RegisterExtension
     static final Ordeal WITH_BUG = brokerAndProxy("3.9.1");
 
@@ -44,7 +28,7 @@ class KafkaAbortedRead {
     static Ordeal brokerAndProxy(String version) {
         Program broker = Program.of("org.apache.kafka:kafka_2.13:" + version)
                 .main("kafka.Kafka", "$data/server.properties")
-                .file("server.properties", CONFIG)
+                .file(Path.of("src/test/resources/published/kafka/server.properties"))
                 .file("meta.properties", "version=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\nnode.id=1\n")
                 .port(9092);
         Program proxy = Program.ofTest().main(KafkaProxy.class).port(9092);

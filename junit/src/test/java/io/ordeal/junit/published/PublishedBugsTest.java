@@ -2,6 +2,9 @@ package io.ordeal.junit.published;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class PublishedBugsTest {
@@ -11,6 +14,17 @@ class PublishedBugsTest {
         assertThat(PublishedBugs.all())
                 .extracting(bug -> bug.get("name"))
                 .contains("postgres-write-skew", "mariadb-repeatable-read", "hsqldb-write-skew");
+    }
+
+    /** Imports and what was published do not count. */
+    @Test
+    void eachTestHasAtMostFortyLines() throws IOException {
+        for (var bug : PublishedBugs.all()) {
+            Path file = Path.of("src/test/java", bug.get("test").replace('.', '/') + ".java");
+            assertThat(Files.readAllLines(file).stream().dropWhile(line -> !line.startsWith("class ")))
+                    .as(bug.get("name"))
+                    .hasSizeBetween(10, 40);
+        }
     }
 
     /** Both tests are what the command runs. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.jvm.Program;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
@@ -22,20 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         valid = "3.9.4",
         seeds = 12)
 class ZookeeperLostWrites {
-    static final String CONFIG = """
-            tickTime=200
-            initLimit=20
-            syncLimit=10
-            dataDir=$data
-            clientPort=2181
-            admin.enableServer=false
-            server.1=n1:2888:3888
-            server.2=n2:2888:3888
-            server.3=n3:2888:3888
-            server.4=n4:2888:3888
-            server.5=n5:2888:3888
-            """;
-
     @RegisterExtension
     static final Ordeal WITH_BUG = servers("3.9.3");
 
@@ -48,7 +35,7 @@ class ZookeeperLostWrites {
                 (name, others) -> Program.of("org.apache.zookeeper:zookeeper:" + version)
                         .main("org.apache.zookeeper.server.quorum.QuorumPeerMain", "$data/zoo.cfg")
                         .file("myid", name.substring(1))
-                        .file("zoo.cfg", CONFIG)
+                        .file(Path.of("src/test/resources/published/zookeeper/zoo.cfg"))
                         .port(2181));
     }
 

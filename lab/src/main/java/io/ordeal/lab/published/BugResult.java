@@ -20,8 +20,8 @@ public record BugResult(PublishedBug bug, String harness, List<TestResult> found
             new ResultFile<>(BugResult.class, result -> result.bug().name());
 
     public BugResult {
-        found = List.copyOf(found);
-        valid = List.copyOf(valid);
+        found = found.stream().map(TestResult::withoutReport).toList();
+        valid = valid.stream().map(TestResult::withoutReport).toList();
     }
 
     /** Returns how many of some tries passed, such as {@code 9 of 10}. */

@@ -31,6 +31,11 @@ public record TestResult(Outcome outcome, String anomaly, String message, double
                 .orElse(1);
     }
 
+    /** Returns this result as it is stored: without the place of the report, which only this machine has. */
+    public TestResult withoutReport() {
+        return new TestResult(outcome, anomaly, message.replaceAll("\n  report: .*", ""), seconds);
+    }
+
     /** Returns what Ordeal says about the anomaly itself, without how to run the test again. */
     public String explanation() {
         return message.lines()

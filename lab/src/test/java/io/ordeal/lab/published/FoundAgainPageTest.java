@@ -36,6 +36,14 @@ class FoundAgainPageTest {
     }
 
     @Test
+    void storedResultsNameNoReport() {
+        var found = new TestResult(PASSED, "lost", "Order 7 is lost.\n  report: file:///r.html\n  runs:   7", 1);
+        assertThat(new BugResult(BUG, "dev", List.of(found), List.of()).found())
+                .extracting(TestResult::message)
+                .containsExactly("Order 7 is lost.\n  runs:   7");
+    }
+
+    @Test
     void pageOfTheManualIsThatOfItsResults() throws IOException {
         assertThat(Files.readString(Path.of("../docs/found-again.md")))
                 .isEqualTo(FoundAgainPage.of(BugResult.FILE.read(Path.of("../docs/found-again.json"))));

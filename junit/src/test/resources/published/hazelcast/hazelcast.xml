@@ -1,0 +1,8 @@
+<hazelcast xmlns="http://www.hazelcast.com/schema/config">
+  <properties>
+    <property name="hazelcast.max.no.heartbeat.seconds">5</property>
+    <property name="hazelcast.phone.home.enabled">false</property>
+  </properties>
+  <network><join><multicast enabled="false"/><tcp-ip enabled="true"><members>n1,n2,n3</members></tcp-ip></join></network>
+  <cp-subsystem><cp-member-count>3</cp-member-count></cp-subsystem>
+</hazelcast>
