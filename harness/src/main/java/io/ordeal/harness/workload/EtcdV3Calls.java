@@ -52,7 +52,7 @@ public final class EtcdV3Calls {
     }
 
     /**
-     * Returns a workload as the API has it: with transactions over several keys.
+     * Returns a workload as the API has it: with transactions over several keys, and with watches of deletions and compactions.
      *
      * @throws InvalidPlanException if the API does not have its operations
      */
@@ -69,9 +69,12 @@ public final class EtcdV3Calls {
             throw new InvalidPlanException("the API v3 of etcd has no operations for --workload %s, only for %s"
                     .formatted(part.name(), String.join(", ", WORKLOADS)));
         }
-        return part instanceof SingleKeyTransactionWorkload
-                ? new TransactionWorkload(ConsistencyModel.STRICT_SERIALIZABLE, part.name(), part.keyPrefix())
-                : part;
+        return switch (part) {
+            case SingleKeyTransactionWorkload _ ->
+                new TransactionWorkload(ConsistencyModel.STRICT_SERIALIZABLE, part.name(), part.keyPrefix());
+            case WatchWorkload _ -> new WatchWorkload(true);
+            default -> part;
+        };
     }
 
     /** @param calls of the API v2; those of v3 among them stay as they are */
@@ -214,11 +217,13 @@ public final class EtcdV3Calls {
         String put = "{\"key\":%s,\"value\":%s,\"lease\":%s}".formatted(quoted(key), quoted(value), lease);
         return change("kv/put", put, condition(key, fields), next, answer -> {
             Step then = next.apply(written(key, value, revision(answer)));
-            String compaction = "{\"revision\":%s}".formatted(revision(answer) - KEPT);
-            return revision(answer) % COMPACTION == 0
-                    ? request("kv/compaction", compaction, _ -> then, _ -> then)
-                    : then;
+            return revision(answer) % COMPACTION == 0 ? compact(revision(answer) - KEPT, _ -> then, then) : then;
         });
+    }
+
+    /** Lets the store forget what is older than a revision. */
+    static Send compact(long revision, Function<Reply, Step> other, Step next) {
+        return request("kv/compaction", "{\"revision\":%s}".formatted(revision), other, _ -> next);
     }
 
     private static Reply written(String key, String value, long revision) {
@@ -331,7 +336,10 @@ public final class EtcdV3Calls {
         var changes = new StringJoiner("\n");
         for (String line : lines.lines().toList()) {
             JsonNode result = EtcdAnswer.parse(line).path("result");
-            result.path("events").forEach(event -> changes.add(event(node(event.path("kv")))));
+            for (JsonNode event : result.path("events")) {
+                ObjectNode node = node(event.path("kv"));
+                changes.add(event(event.path("type").asText().equals("DELETE") ? node.without("value") : node));
+            }
             if (result.has("compact_revision")) {
                 changes.add("{\"errorCode\":401,\"index\":%s}".formatted(revision(result)));
             }

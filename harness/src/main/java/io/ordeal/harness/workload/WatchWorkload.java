@@ -18,10 +18,12 @@ import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes keys, and watches them by long polls and streams. Keys with an even number are watched themselves; those with an odd number are
@@ -47,19 +49,34 @@ public final class WatchWorkload extends NamedWorkload {
     /** Number of keys in a directory. */
     private static final int CHILDREN = 3;
 
+    /** One change of so many is a deletion, where there are any. */
+    private static final int DELETIONS = 4;
+
+    /** One operation of so many compacts the store at the latest change, where there is that operation. */
+    private static final int COMPACTIONS = 100;
+
+    private final boolean compacts;
+
     public WatchWorkload() {
+        this(false);
+    }
+
+    /** @param compacts whether clients also delete keys and compact the store, as the API v3 lets them */
+    WatchWorkload(boolean compacts) {
         super(
                 "watch",
                 "w",
                 "writes, and watches that follow them; every change is seen once, in order",
                 List.of("write", "watch"),
                 Checkers.named("watch"));
+        this.compacts = compacts;
     }
 
     @Override
     public Generator operations(TestPlan plan) {
         return new Ops(
                 plan.keys(),
+                compacts,
                 1,
                 Collections.nCopies(Math.min(plan.keys() * WATCHERS, ALL_WATCHERS), Watcher.NEW),
                 List.of());
@@ -109,7 +126,7 @@ public final class WatchWorkload extends NamedWorkload {
      * @param unwritten a value that no client has written yet
      * @param written keys with the indices of the latest acknowledged writes
      */
-    private record Ops(int keys, long unwritten, List<Watcher> watchers, List<KeyedValue> written)
+    private record Ops(int keys, boolean compacts, long unwritten, List<Watcher> watchers, List<KeyedValue> written)
             implements Generator {
 
         @Override
@@ -119,6 +136,9 @@ public final class WatchWorkload extends NamedWorkload {
             }
             SplittableRandom random = context.random();
             long process = context.anyFree(random);
+            if (compacts && !written.isEmpty() && random.nextInt(COMPACTIONS) == 0) {
+                return written.getLast().emit(context.now(), process, "compact", this);
+            }
             int number = random.nextInt(watchers.size());
             Watcher watcher = watchers.get(number);
             long busy = watchers.stream().filter(each -> !each.isIdle()).count();
@@ -127,8 +147,9 @@ public final class WatchWorkload extends NamedWorkload {
             String key = "w" + number % keys;
             long events = waiting(key, watcher.next()) + (random.nextInt(3) == 0 ? 1 : 0);
             if (!waits || (watcher.next() > 0 && events == 0)) {
+                String f = compacts && random.nextInt(DELETIONS) == 0 ? "delete" : "write";
                 return new KeyedValue(key, unwritten)
-                        .emit(context.now(), process, "write", new Ops(keys, unwritten + 1, watchers, written));
+                        .emit(context.now(), process, f, new Ops(keys, compacts, unwritten + 1, watchers, written));
             }
             Ops rest = with(number, new Watcher(watcher.next(), process));
             // Asks for one change by a long poll, or for several by a stream.
@@ -146,42 +167,72 @@ public final class WatchWorkload extends NamedWorkload {
         }
 
         private Ops with(int number, Watcher changed) {
-            return new Ops(keys, unwritten, Parts.with(watchers, number, changed), written);
+            return new Ops(keys, compacts, unwritten, Parts.with(watchers, number, changed), written);
         }
 
         private Ops with(KeyedValue write) {
             return new Ops(
                     keys,
+                    compacts,
                     unwritten,
                     watchers,
-                    Parts.latest(written, LATEST, write.with(write.parts().getFirst())));
+                    Parts.latest(
+                            written, LATEST, write.with(((List<?>) Objects.requireNonNull(write.value())).getFirst())));
+        }
+
+        /** Lets the watchers of a key that need what is forgotten go on with the oldest change that the store still has. */
+        private Ops compacted(KeyedValue oldest) {
+            long index = (Long) Objects.requireNonNull(oldest.value());
+            Ops ops = this;
+            for (int number = 0; number < watchers.size(); number++) {
+                Watcher watcher = watchers.get(number);
+                if (oldest.key().equals("w" + number % keys) && watcher.isIdle() && watcher.next() < index) {
+                    ops = ops.with(number, new Watcher(index, -1));
+                }
+            }
+            return ops;
         }
 
         @Override
         public Generator after(Event event) {
-            if (event instanceof Completion completion && !completion.f().equals("write")) {
+            if (event instanceof Completion completion
+                    && List.of("read", "watch").contains(completion.f())) {
                 for (int number = 0; number < watchers.size(); number++) {
                     if (watchers.get(number).process() == completion.process()) {
                         return with(number, watchers.get(number).after(completion));
                     }
                 }
             }
-            return KeyedValue.succeeded(event, "write").map(this::with).orElse(this);
+            return KeyedValue.succeeded(event, "write")
+                    .or(() -> KeyedValue.succeeded(event, "delete"))
+                    .map(this::with)
+                    .or(() -> KeyedValue.succeeded(event, "compact").map(this::compacted))
+                    .orElse(this);
         }
     }
 
     @Override
     public HttpCalls calls(TestPlan plan) {
         return keyed((f, keyed) -> switch (f) {
-            case "write" -> {
-                long value = (Long) Objects.requireNonNull(keyed.value());
-                String key = keyed.key() + (isDirectory(keyed.key()) ? "/" + Math.floorMod(value, CHILDREN) : "");
-                yield EtcdCall.put(key, "value=" + value).then(put -> put.written(keyed, value, WatchWorkload::event));
-            }
+            case "write" ->
+                EtcdCall.put(changed(keyed), "value=" + keyed.value())
+                        .then(put -> put.written(keyed, keyed.value(), WatchWorkload::event));
+            case "delete" -> EtcdCall.delete(changed(keyed), "").then(end -> end.written(keyed, WatchWorkload::event));
+            case "compact" ->
+                EtcdV3Calls.compact(
+                        (Long) Objects.requireNonNull(keyed.value()),
+                        reply -> EtcdAnswer.of(reply).failure(keyed.pair()),
+                        keyed.ok());
             case "read" -> EtcdCall.get(keyed.key(), plan.reads()).then(answer -> index(keyed, answer));
             case "watch" -> new Send(watch(keyed), reply -> changes(keyed, reply));
             default -> throw new IllegalArgumentException("not an operation of watchers: " + f);
         });
+    }
+
+    /** Returns the key that a write or a deletion changes: in a directory, the value says which. */
+    private String changed(KeyedValue keyed) {
+        long value = (Long) Objects.requireNonNull(keyed.value());
+        return keyed.key() + (isDirectory(keyed.key()) ? "/" + Math.floorMod(value, CHILDREN) : "");
     }
 
     /** Returns a long poll for the next change, or a stream of several for {@code [index number]}. */
@@ -209,7 +260,7 @@ public final class WatchWorkload extends NamedWorkload {
         if (!(reply instanceof Answered(int status, var headers, String body))) {
             return keyed.fail(String.valueOf(reply));
         }
-        var events = new ArrayList<List<Object>>();
+        var events = new ArrayList<List<@Nullable Object>>();
         for (String line : body.split("\n", -1)) {
             var answer = EtcdAnswer.of(new Answered(status, headers, line));
             if (answer.isCleared()) {
@@ -223,8 +274,8 @@ public final class WatchWorkload extends NamedWorkload {
         return events.isEmpty() ? keyed.fail("the node ended the watch: HTTP " + status) : keyed.ok(events);
     }
 
-    /** Returns {@code [index value]}. */
-    private static List<Object> event(JsonNode node) {
-        return List.of(EtcdAnswer.modified(node), EtcdAnswer.value(node));
+    /** Returns {@code [index value]}; a key that was deleted has none. */
+    private static List<@Nullable Object> event(JsonNode node) {
+        return Arrays.asList(EtcdAnswer.modified(node), node.has("value") ? EtcdAnswer.value(node) : null);
     }
 }

@@ -217,6 +217,18 @@ class EtcdV3CallsTest {
     }
 
     @Test
+    void watchSeesADeletionAsItWasAcknowledged() {
+        List<@Nullable Object> deletion = Arrays.asList(30L, null);
+        Step delete = begin("watch", "delete", pair("w1", 5L));
+        assertThat(text(delete)).isEqualTo("/v3/kv/deleterange {'key':'w1/2','prev_kv':true}");
+        assertThat(answered(delete, "'prev_kvs':[{'key':'w1/2'}]")).isEqualTo(Result.ok(pair("w1", deletion)));
+        assertThat(outcome(answered(delete))).isEqualTo(Outcome.FAIL);
+        String events = "'result':{'events':[{'type':'DELETE','kv':{'key':'w1/2','mod_revision':'30'}}]}";
+        assertThat(answered(begin("watch", "watch", pair("w1", 30L)), events))
+                .isEqualTo(Result.ok(pair("w1", List.of(deletion))));
+    }
+
+    @Test
     void someWritesAreFollowedByACompaction() {
         Step write = begin("watch", "write", pair("w0", 7L));
         String body = "{\"header\":{\"revision\":\"1000\"}}";

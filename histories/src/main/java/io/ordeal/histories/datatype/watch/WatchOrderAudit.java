@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code write 7} completes with {@code [index 7]}. {@code watch 20} asks for the changes from index 20 on and completes with
  * the next ones, {@code [[23 7] [24 8]]}; with none if the store no longer has them. {@code watch [20 2]} asks for two of them
  * at once. {@code read} completes with the index of
- * the store, from which a watch can go on.
+ * the store, from which a watch can go on. {@code delete} is a change to nil, and completes with {@code [index nil]}. {@code compact 20} lets
+ * the store forget the changes before index 20, which allows a watch nothing but to complete with none.
  *
  * <ul>
  *   <li>A watch that returns a change has returned all before it: those of acknowledged writes, and those that other watches saw.
@@ -41,11 +42,14 @@ import org.jspecify.annotations.Nullable;
 public class WatchOrderAudit implements Audit {
 
     private static final ExpectedValues EXPECTED = new ExpectedValues(
-            "watch", "write, read and watch", "write 7 with [index 7], watch 20 with [[23 7]], read with an index");
+            "watch",
+            "write, delete, compact, read and watch",
+            "write 7 with [index 7], watch 20 with [[23 7]], read with an index");
 
     private final Anomalies anomalies = new Anomalies();
     private final Map<Object, Writes> writes = new LinkedHashMap<>();
     private final TreeMap<Long, Seen> changes = new TreeMap<>();
+    private final Map<Long, Operation> compactions = new TreeMap<>();
 
     /** Ranges of indices without further changes, by their beginning, according to watches. They do not overlap. */
     private final TreeMap<Long, Empty> empty = new TreeMap<>();
@@ -58,6 +62,7 @@ public class WatchOrderAudit implements Audit {
         String text() {
             return switch (by.f()) {
                 case "write" -> Phrases.did(by, "wrote %s at index %s".formatted(Edn.text(value), index));
+                case "delete" -> Phrases.did(by, "deleted a key at index " + index);
                 case "watch" ->
                     "process %s's watch returned %s of index %s %s"
                             .formatted(by.process(), Edn.text(value), index, OperationTime.of(by));
@@ -81,7 +86,8 @@ public class WatchOrderAudit implements Audit {
     public void begins(Invocation invocation) {
         switch (invocation.f()) {
             case "write" -> writesOf(invocation.value()).possible++;
-            case "read", "watch" -> {}
+            case "delete" -> writesOf(null).possible++;
+            case "read", "watch", "compact" -> {}
             default -> throw EXPECTED.unknown(invocation);
         }
         if (!invocation.f().equals("watch")) {
@@ -94,23 +100,30 @@ public class WatchOrderAudit implements Audit {
         Seen before = latest.before(operation);
         if (operation.outcome() == Outcome.OK) {
             switch (operation.f()) {
-                case "write" -> written(operation, before);
+                case "write", "delete" -> written(operation, before);
+                case "compact" -> compactions.put(EXPECTED.number(operation, operation.argument()), operation);
                 case "watch" -> watched(operation);
                 default ->
                     indexed(new Seen(EXPECTED.number(operation, operation.result()), null, operation), before, 0);
             }
-        } else if (operation.outcome() == Outcome.FAIL && operation.f().equals("write")) {
-            Writes own = writesOf(operation.argument());
+        } else if (operation.outcome() == Outcome.FAIL
+                && List.of("write", "delete").contains(operation.f())) {
+            Writes own = writesOf(value(operation));
             own.possible--;
             own.failed = operation;
-            checkPossible(operation.argument(), own);
+            checkPossible(value(operation), own);
         }
+    }
+
+    /** Returns the value that a write or a deletion leaves. */
+    private static @Nullable Object value(Operation change) {
+        return change.f().equals("delete") ? null : change.argument();
     }
 
     private void written(Operation operation, @Nullable Seen before) {
         anomalies.count("write");
         List<?> pair = EXPECTED.list(operation, operation.result(), 2);
-        if (!Objects.equals(pair.getLast(), Plain.comparable(operation.argument()))) {
+        if (!Objects.equals(pair.getLast(), Plain.comparable(value(operation)))) {
             throw EXPECTED.misfit(operation);
         }
         var change = new Seen(EXPECTED.number(operation, pair.getFirst()), pair.getLast(), operation);
@@ -203,10 +216,15 @@ public class WatchOrderAudit implements Audit {
     }
 
     private void missed(Seen change, Operation watch) {
+        Operation compaction = compactions.get(change.index());
+        String kept = compaction == null
+                ? ""
+                : " That holds although %s: it keeps this index."
+                        .formatted(Phrases.did(compaction, "compacted the store at index " + change.index()));
         anomalies.add(
                 "missed event",
-                "Because %s, a watch from index %s on returns this before any later change."
-                        .formatted(change.text(), from(watch)),
+                "Because %s, a watch from index %s on returns this before any later change.%s"
+                        .formatted(change.text(), from(watch), kept),
                 "However, process %s's watch returned %s %s."
                         .formatted(watch.process(), Edn.text(watch.result()), OperationTime.of(watch)),
                 change.by(),
@@ -236,8 +254,11 @@ public class WatchOrderAudit implements Audit {
         } else {
             anomalies.add(
                     "unexpected event",
-                    "Because process %s's write of %s failed %s, it changes nothing."
-                            .formatted(failed.process(), Edn.text(value), OperationTime.of(failed)),
+                    "Because process %s's %s failed %s, it changes nothing."
+                            .formatted(
+                                    failed.process(),
+                                    value == null ? failed.f() : "write of " + Edn.text(value),
+                                    OperationTime.of(failed)),
                     "However, " + seen.text() + ".",
                     failed,
                     seen.by());

@@ -8,6 +8,7 @@ import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.audit.Script;
 import io.ordeal.histories.model.MisfitException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,38 @@ class WatchOrderAuditTest {
                 "Because process 1 wrote 1 at index 6 from 0.000 s to 0.001 s (events 0 and 1),"
                         + " a watch from index 5 on returns this before any later change.",
                 "However, process 3's watch returned [[7 2]] from 0.004 s to 0.005 s (events 4 and 5).");
+    }
+
+    private static Script deletionAndCompaction() {
+        return new Script()
+                .does(1, "delete", 1, Arrays.asList(6, null))
+                .does(2, "compact", 6, 6)
+                .does(1, "write", 2, event(7, 2));
+    }
+
+    @Test
+    void compactionKeepsADeletionAtItsIndex() {
+        assertThat(of(deletionAndCompaction().does(3, "watch", 6, List.of(Arrays.asList(6, null), event(7, 2)))))
+                .isInstanceOf(Finding.Valid.class);
+        assertInvalid(
+                deletionAndCompaction().does(3, "watch", 6, List.of(event(7, 2))),
+                "missed event",
+                "Because process 1 deleted a key at index 6 from 0.000 s to 0.001 s (events 0 and 1),"
+                        + " a watch from index 6 on returns this before any later change. That holds although"
+                        + " process 2 compacted the store at index 6 from 0.002 s to 0.003 s (events 2 and 3): it keeps this index.",
+                "However, process 3's watch returned [[7 2]] from 0.006 s to 0.007 s (events 6 and 7).");
+    }
+
+    @Test
+    void deletionThatFailedIsNoChange() {
+        assertInvalid(
+                new Script()
+                        .invoke(1, "delete", 1)
+                        .fail(1, "delete", 1)
+                        .does(3, "watch", 6, List.of(Arrays.asList(6, null))),
+                "unexpected event",
+                "Because process 1's delete failed from 0.000 s to 0.001 s (events 0 and 1), it changes nothing.",
+                "However, process 3's watch returned nil of index 6 from 0.002 s to 0.003 s (events 2 and 3).");
     }
 
     @Test
@@ -143,7 +176,7 @@ class WatchOrderAuditTest {
     void otherOperationsAreRefused() {
         assertThatThrownBy(() -> of(new Script().invoke(1, "cas", 1)))
                 .isInstanceOf(MisfitException.class)
-                .hasMessage("event 0: the checker watch knows write, read and watch, not cas");
+                .hasMessage("event 0: the checker watch knows write, delete, compact, read and watch, not cas");
         assertThatThrownBy(() -> of(new Script().does(1, "write", 1, 1)))
                 .isInstanceOf(MisfitException.class)
                 .hasMessageStartingWith("event 1: write 1 completed with 1; expected");
