@@ -1,7 +1,7 @@
 ARG BASE_IMAGE=debian:bookworm-slim
 FROM ${BASE_IMAGE}
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-    mariadb-server galera-4 rsync lsof && rm -rf /var/lib/apt/lists/* /var/lib/mysql/*
+    "mariadb-server=1:10.11.*" galera-4 rsync lsof && rm -rf /var/lib/apt/lists/* /var/lib/mysql/*
 COPY server.cnf /etc/mysql/mariadb.conf.d/99-server.cnf
 COPY init.sql /
 RUN install -d -o mysql /run/mysqld

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         anomaly = "write skew",
         valid = "locks in place of MVCC")
 class HsqldbWriteSkewTest {
+    static final String TABLE = "lists (name varchar(100) PRIMARY KEY, elements varchar(9999))";
+
     @RegisterExtension
     static final Ordeal WITH_MVCC = servers("mvcc");
 
@@ -46,10 +48,7 @@ class HsqldbWriteSkewTest {
         return servers.transactions(node -> {
                     Connection connection = SqlLists.connect(
                             node, "jdbc:hsqldb:hsql://%s:%d/shop?user=SA", Connection.TRANSACTION_SERIALIZABLE);
-                    connection
-                            .createStatement()
-                            .execute(
-                                    "CREATE TABLE IF NOT EXISTS lists (name varchar(100) PRIMARY KEY, elements varchar(9999))");
+                    connection.createStatement().execute("CREATE TABLE IF NOT EXISTS " + TABLE);
                     return connection;
                 })
                 .perform((connection, txn) -> txn.run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.junit.stores.DebianImage;
+import io.ordeal.junit.stores.RedisSentinel;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,15 +54,9 @@ class RedisWait {
                         throw new TimeoutException("no replica has it");
                     }
                 })
-                .servedBy(RedisWait::master)
+                .servedBy(RedisSentinel::master)
                 .schedule("1s partition n1 | n2 n3; 6s heal")
                 .keys(20)
                 .run();
-    }
-
-    static String master(GenericContainer<?> node) {
-        try (var sentinel = new Jedis(node.getHost(), node.getMappedPort(26379))) {
-            return sentinel.sentinelGetMasterAddrByName("store").getFirst();
-        }
     }
 }

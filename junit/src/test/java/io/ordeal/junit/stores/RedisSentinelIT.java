@@ -20,19 +20,12 @@ class RedisSentinelIT {
                     .withExposedPorts(6379, 26379)
                     .withCommand("with-sentinel", name, "n1"));
 
-    /** Asks the Sentinel of a node, as clients do whenever they connect. */
-    static String master(GenericContainer<?> node) {
-        try (var sentinel = new Jedis(node.getHost(), node.getMappedPort(26379))) {
-            return sentinel.sentinelGetMasterAddrByName("store").getFirst();
-        }
-    }
-
     @Test
     void losesAcknowledgedWrites() {
         assertThat(REDIS.registers(node -> new Jedis(node.getHost(), node.getMappedPort(6379)))
                         .read(Jedis::get)
                         .write(Jedis::set)
-                        .servedBy(RedisSentinelIT::master)
+                        .servedBy(RedisSentinel::master)
                         .schedule("1s partition n1 | n2 n3; 6s heal")
                         .keys(20) // some of which are read before they are written again
                         .run())
