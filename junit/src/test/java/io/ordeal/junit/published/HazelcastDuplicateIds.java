@@ -47,7 +47,7 @@ class HazelcastDuplicateIds {
         return HAZELCAST
                 .identifiers(node -> HazelcastConnection.to(node.getHost()))
                 .next((client, name) -> counter.apply(client.instance(), name).incrementAndGet())
-                .schedule("2s partition n1 | n2 n3; 15s heal")
+                .schedule("6s partition n1 n2 | n3; 16s heal")
                 .run(Duration.ofSeconds(20));
     }
 }
