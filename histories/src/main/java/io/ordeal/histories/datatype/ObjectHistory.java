@@ -3,7 +3,9 @@ package io.ordeal.histories.datatype;
 import io.ordeal.histories.audit.Evidence;
 import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.audit.SetFullEvidence;
+import io.ordeal.histories.audit.UniqueIdsEvidence;
 import io.ordeal.histories.datatype.counter.CounterExplanation;
+import io.ordeal.histories.datatype.ids.UniqueIdsAudit;
 import io.ordeal.histories.datatype.queue.QueueExplanation;
 import io.ordeal.histories.datatype.register.RegisterExplanation;
 import io.ordeal.histories.datatype.set.SetExplanation;
@@ -28,9 +30,12 @@ public record ObjectHistory(Optional<String> name, List<Operation> operations) {
 
     /** Returns what shows the violations that an audit found. */
     public List<Proof> proofs(Evidence evidence) {
-        return evidence instanceof SetFullEvidence found
-                ? new SetExplanation(name, operations).proof(found).stream().toList()
-                : evidence.proofs(name);
+        return switch (evidence) {
+            case SetFullEvidence found ->
+                new SetExplanation(name, operations).proof(found).stream().toList();
+            case UniqueIdsEvidence found -> UniqueIdsAudit.proofs(found, name, operations);
+            default -> evidence.proofs(name);
+        };
     }
 
     /**

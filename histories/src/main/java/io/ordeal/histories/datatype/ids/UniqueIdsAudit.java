@@ -4,7 +4,11 @@ import io.ordeal.histories.audit.Amount;
 import io.ordeal.histories.audit.Audit;
 import io.ordeal.histories.audit.FilteredAudit;
 import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.IncreasingIdsEvidence;
+import io.ordeal.histories.audit.IncreasingIdsEvidence.Anomaly;
+import io.ordeal.histories.audit.IncreasingIdsEvidence.Kind;
 import io.ordeal.histories.audit.Phrases;
+import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.audit.UniqueIdsEvidence;
 import io.ordeal.histories.audit.UniqueIdsEvidence.Duplicate;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +99,23 @@ public final class UniqueIdsAudit implements Audit {
                                 Edn.text(range.lowest()),
                                 Edn.text(range.highest())),
                 evidence);
+    }
+
+    /**
+     * Returns what shows the most frequent duplicate, if there is one.
+     *
+     * @param name of the source; empty if the history has only one
+     */
+    public static List<Proof> proofs(UniqueIdsEvidence found, Optional<String> name, List<Operation> operations) {
+        Function<Span, Operation> at = span -> operations.stream()
+                .filter(each -> each.invokedAt() == span.begun())
+                .findFirst()
+                .orElseThrow();
+        List<Anomaly> shown = found.duplicated().stream()
+                .limit(1)
+                .map(it -> new Anomaly(Kind.DUPLICATED, it.id(), at.apply(it.second()), it.id(), at.apply(it.first())))
+                .toList();
+        return new IncreasingIdsEvidence(found.acknowledgedCount(), 0, shown).proofs(name);
     }
 
     private static String duplicates(UniqueIdsEvidence evidence) {

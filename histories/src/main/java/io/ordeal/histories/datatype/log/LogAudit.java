@@ -8,6 +8,7 @@ import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.format.Edn;
+import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -222,10 +224,16 @@ public final class LogAudit implements Audit {
     public Finding finding() {
         elements.forEach((value, element) -> {
             if (element.attempts == 0 && element.failed != null && element.first != null) {
+                boolean aborted =
+                        element.failed.completion().flatMap(Completion::error).equals(Optional.of("aborted"));
+                String because = aborted
+                        ? Phrases.did(
+                                element.failed,
+                                "appended %s in a transaction that it aborted,".formatted(Edn.text(value)))
+                        : Phrases.failed(element.failed, "append of " + Edn.text(value));
                 anomalies.add(
                         "aborted read",
-                        "Because %s, no poll can return it."
-                                .formatted(Phrases.failed(element.failed, "append of " + Edn.text(value))),
+                        "Because %s, no poll can return %s.".formatted(because, aborted ? Edn.text(value) : "it"),
                         element.first.shown(),
                         element.first.did(),
                         element.failed);
