@@ -5,6 +5,7 @@ import io.ordeal.histories.model.MinPriorityQueue.Sorted;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * name]}. A dequeue may succeed with nil, which means that the queue was empty.
  */
 public record MinPriorityQueue() implements Model<Sorted> {
+
+    /** The order in which elements come out. */
+    public static final Comparator<Object> ORDER = ValueOrder::compare;
 
     private static final QueueOperations<Sorted> OPERATIONS =
             new QueueOperations<>(Sorted.NONE, Sorted::with, queue -> queue.smallest, Sorted::withoutSmallest);

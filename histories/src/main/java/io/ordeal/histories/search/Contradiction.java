@@ -39,6 +39,8 @@ public record Contradiction(Reason reason, List<Integer> numbers) {
         NOT_FIRST_IN_FIRST_OUT,
         /** Elements of which one was always in a stack, although none of them can have been below all others. */
         NOT_LAST_IN_FIRST_OUT,
+        /** An element was taken from a priority queue that had one of these smaller ones in it at any time. */
+        NOT_SMALLEST_FIRST,
         /** The first found a queue empty that had one of these elements in it at any time. */
         EMPTY_WHILE_OCCUPIED
     }

@@ -26,6 +26,7 @@ public final class SmallCollections<S> {
     private final List<Draft> drafts = new ArrayList<>();
     private S state;
     private int fresh;
+    private int stride;
 
     /** An operation that is not written down yet. */
     private final class Draft {
@@ -146,6 +147,11 @@ public final class SmallCollections<S> {
     }
 
     private Object element() {
+        if (elements == 0 && model.name().equals("priority-queue")) {
+            // Each block of eleven numbers is in another order.
+            stride = fresh % 11 == 0 ? 1 + random.nextInt(10) : stride;
+            return 1L + fresh / 11 * 11L + (stride * (fresh++ + 3)) % 11;
+        }
         return elements == 0 ? 1L + fresh++ : 1L + random.nextInt(elements);
     }
 

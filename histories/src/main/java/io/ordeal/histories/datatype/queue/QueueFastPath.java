@@ -9,6 +9,7 @@ import io.ordeal.histories.encode.SearchResult.Undecided;
 import io.ordeal.histories.encode.SearchResult.Valid;
 import io.ordeal.histories.model.FifoQueue;
 import io.ordeal.histories.model.LifoStack;
+import io.ordeal.histories.model.MinPriorityQueue;
 import io.ordeal.histories.model.Model;
 import io.ordeal.histories.model.UnorderedQueue;
 import io.ordeal.histories.search.Contradiction;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Queues, first in, first out, or unordered, and stacks, for which {@link StackOrder} has the proof. O(n log n), for sorting. That only a few patterns can be wrong with a
+ * Queues, first in, first out, or unordered, and stacks and priority queues, for which {@link StackOrder} and {@link PriorityOrder} have the proofs. O(n log n), for sorting. That only a few patterns can be wrong with a
  * queue is from Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs", CONCUR 2013; monitors with
  * the same complexity are in Abdulla et al., "Efficient Linearizability Monitoring", PLDI 2025, and Lee and Mathur,
  * "Efficient Decrease-and-Conquer Linearizability Monitoring", OOPSLA 2025. This one rests on the following.
@@ -68,9 +69,13 @@ public final class QueueFastPath implements FastPath {
 
     @Override
     public long bytes(Encoding<?> encoding) {
-        long stack = encoding.automaton().model() instanceof LifoStack ? StackOrder.BYTES_PER_POSITION : 0;
+        long order = switch (encoding.automaton().model()) {
+            case LifoStack _ -> StackOrder.BYTES_PER_POSITION;
+            case MinPriorityQueue _ -> PriorityOrder.BYTES_PER_POSITION;
+            default -> 0;
+        };
         return QueuePairing.BYTES_PER_KIND * encoding.automaton().kinds()
-                + (2 * EmptyMoments.BYTES_PER_POSITION + QueuePairing.BYTES_PER_POSITION + stack)
+                + (2 * EmptyMoments.BYTES_PER_POSITION + QueuePairing.BYTES_PER_POSITION + order)
                         * encoding.table().positions()
                 + (QueueIntervals.BYTES_PER_OPERATION
                                 + Math.max(FifoQueueOrder.BYTES_PER_OPERATION, UnorderedQueueOrder.BYTES_PER_OPERATION)
@@ -81,7 +86,10 @@ public final class QueueFastPath implements FastPath {
     @Override
     public SearchResult<Contradiction> decide(Encoding<?> encoding, Budget budget) {
         Model<?> model = encoding.automaton().model();
-        if (!(model instanceof FifoQueue || model instanceof UnorderedQueue || model instanceof LifoStack)
+        if (!(model instanceof FifoQueue
+                        || model instanceof UnorderedQueue
+                        || model instanceof LifoStack
+                        || model instanceof MinPriorityQueue)
                 || encoding.table().positions() >= MAX_POSITIONS) {
             return new Undecided<>("not a queue or stack, or too long a history");
         }
@@ -100,12 +108,11 @@ public final class QueueFastPath implements FastPath {
 
     private static SearchResult<Contradiction> tryPairings(Encoding<?> encoding, QueuePairing pairing, Budget budget) {
         OperationTable table = encoding.table();
-        boolean fifo = encoding.automaton().model() instanceof FifoQueue;
         for (Comparator<Integer> order : List.of(
                 Comparator.comparingInt(table::invoked),
                 Comparator.comparingInt(table::returned),
                 Comparator.comparingInt((Integer put) -> table.invoked(put) / 2 + table.returned(put) / 2))) {
-            QueueIntervals intervals = pairing.intervals(order, fifo);
+            QueueIntervals intervals = pairing.intervals(order);
             if (intervals.areInOrder() && decide(encoding, intervals, budget) instanceof Valid<Contradiction> valid) {
                 return valid;
             }
@@ -130,6 +137,14 @@ public final class QueueFastPath implements FastPath {
             return lifo.arrange()
                     .<SearchResult<Contradiction>>map(Invalid::new)
                     .orElseGet(() -> new Valid<>(noOps.insertInto(lifo.operations(), budget)));
+        }
+        if (encoding.automaton().model() instanceof MinPriorityQueue) {
+            var priority = new PriorityOrder(encoding, intervals, budget);
+            return !priority.isStrict()
+                    ? new Undecided<>("different elements have the same priority")
+                    : priority.arrange(empty)
+                            .<SearchResult<Contradiction>>map(Invalid::new)
+                            .orElseGet(() -> new Valid<>(noOps.insertInto(priority.operations(), budget)));
         }
         var fifo = new FifoQueueOrder(table, intervals, empty, budget);
         return fifo.arrange()

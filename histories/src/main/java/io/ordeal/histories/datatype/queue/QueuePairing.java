@@ -5,7 +5,9 @@ import io.ordeal.histories.encode.Automaton;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.IntList;
 import io.ordeal.histories.encode.OperationTable;
+import io.ordeal.histories.model.FifoQueue;
 import io.ordeal.histories.model.Handling;
+import io.ordeal.histories.model.MinPriorityQueue;
 import io.ordeal.histories.search.Contradiction;
 import io.ordeal.histories.search.Contradiction.Reason;
 import io.ordeal.histories.search.Sorting;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ final class QueuePairing {
 
     private static final int NONE = QueueIntervals.NONE;
 
+    private final Encoding<?> encoding;
     private final Automaton<?> automaton;
     private final OperationTable table;
     private final Budget budget;
@@ -53,6 +57,7 @@ final class QueuePairing {
     private final IntList unknownTakes = new IntList();
 
     QueuePairing(Encoding<?> encoding, Budget budget) {
+        this.encoding = encoding;
         this.automaton = encoding.automaton();
         this.table = encoding.table();
         this.budget = budget;
@@ -159,9 +164,8 @@ final class QueuePairing {
      * Returns the intervals of one possible pairing, if there is no {@link #contradiction}.
      *
      * @param order of the puts of equal elements
-     * @param fifo whether elements come out in the order in which they went in
      */
-    QueueIntervals intervals(Comparator<Integer> order, boolean fifo) {
+    QueueIntervals intervals(Comparator<Integer> order) {
         var in = new IntList();
         var out = new IntList();
         for (int number = 0; number < numbers.size(); number++) {
@@ -178,7 +182,7 @@ final class QueuePairing {
         }
         var intervals = new QueueIntervals(table, in.toArray(), out.toArray(), emptyTakes.toArray());
         if (unknownTakes.size() > 0) {
-            assignUnknownTakes(intervals, fifo);
+            assignUnknownTakes(intervals);
         }
         return intervals;
     }
@@ -195,12 +199,17 @@ final class QueuePairing {
      * the one that has to be out first to the take that was invoked first. In a first-in-first-out queue that is never
      * found empty, this assignment works if any does.
      */
-    private void assignUnknownTakes(QueueIntervals intervals, boolean fifo) {
-        int[] latest = latestOut(intervals, fifo);
+    private void assignUnknownTakes(QueueIntervals intervals) {
+        int[] byPosition = latestOut(intervals, automaton.model() instanceof FifoQueue);
+        int[] byNumber = automaton.model() instanceof MinPriorityQueue
+                ? new PriorityOrder(encoding, intervals, budget).latestOut()
+                : new int[0];
+        IntUnaryOperator latest = number -> Math.min(
+                byPosition[intervals.latestIn(number)], byNumber.length == 0 ? OperationTable.NEVER : byNumber[number]);
         long[] keys = IntStream.range(0, intervals.count())
                 .filter(number -> !intervals.isTaken(number) && intervals.isReal(number))
-                .filter(number -> latest[intervals.latestIn(number)] != OperationTable.NEVER)
-                .mapToLong(number -> (long) latest[intervals.latestIn(number)] << Integer.SIZE | number)
+                .filter(number -> latest.applyAsInt(number) != OperationTable.NEVER)
+                .mapToLong(number -> (long) latest.applyAsInt(number) << Integer.SIZE | number)
                 .toArray();
         long[] sorted = Sorting.sorted(keys, keys.length, budget);
         for (int i = 0; i < Math.min(sorted.length, unknownTakes.size()); i++) {

@@ -1,11 +1,13 @@
 package io.ordeal.histories.datatype.queue;
 
+import static io.ordeal.histories.datatype.queue.PlacedOperations.NO_EFFECT;
+import static io.ordeal.histories.datatype.queue.PlacedOperations.PUT;
+import static io.ordeal.histories.datatype.queue.PlacedOperations.TAKE;
+
 import io.ordeal.histories.budget.Budget;
-import io.ordeal.histories.encode.IntList;
 import io.ordeal.histories.encode.OperationTable;
 import io.ordeal.histories.search.Contradiction;
 import io.ordeal.histories.search.Contradiction.Reason;
-import io.ordeal.histories.search.Sorting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,13 +34,6 @@ final class StackOrder {
 
     static final long BYTES_PER_POSITION = 2 * RangeMinimum.BYTES + 3L * Integer.BYTES + 2L * Long.BYTES;
 
-    private static final int KEY_BITS = 31;
-    /** The order of what happens between two events. */
-    private static final int POP = 1;
-
-    private static final int NO_EFFECT = 2;
-    private static final int PUSH = 3;
-
     private final OperationTable table;
     private final QueueIntervals intervals;
     private final EmptyMoments empty;
@@ -50,8 +45,7 @@ final class StackOrder {
     /** By E: the e of the element, if it is not arranged yet. */
     private final RangeMinimum earliestIn;
 
-    private final long[] keys;
-    private final IntList operations = new IntList();
+    private final PlacedOperations placed;
 
     /** Elements that are below all others from {@code end} of the time before on, until {@code until}. */
     private record Level(int end, int until, List<Integer> lowest) {}
@@ -61,7 +55,7 @@ final class StackOrder {
         this.intervals = intervals;
         this.empty = empty;
         this.budget = budget;
-        this.keys = new long[table.size()];
+        this.placed = new PlacedOperations(table.size());
         this.elements = new int[table.positions() + 1];
         int[] changes = new int[table.positions() + 1];
         int[] in = new int[table.positions() + 1];
@@ -97,7 +91,7 @@ final class StackOrder {
                 if (lowest.isEmpty()) {
                     return Optional.of(contradiction(from, until));
                 }
-                lowest.forEach(number -> add(from - 1, PUSH, intervals.put(number)));
+                lowest.forEach(number -> placed.add(from - 1, PUT, intervals.put(number)));
                 levels.push(new Level(end, until, lowest));
                 position = from;
                 end = until;
@@ -107,7 +101,9 @@ final class StackOrder {
             } else {
                 Level level = levels.pop();
                 if (level.until() < table.positions()) {
-                    level.lowest().reversed().forEach(number -> add(level.until(), POP, intervals.take(number)));
+                    level.lowest()
+                            .reversed()
+                            .forEach(number -> placed.add(level.until(), TAKE, intervals.take(number)));
                 }
                 position = level.until();
                 end = level.end();
@@ -146,27 +142,19 @@ final class StackOrder {
     /** Adds the operations that leave the stack as it is: pops that found it empty, and pushes directly before their pops. */
     private void addOthers() {
         for (int take : intervals.emptyTakes()) {
-            add(empty.of(take), NO_EFFECT, take);
+            placed.add(empty.of(take), NO_EFFECT, take);
         }
         for (int number = 0; number < intervals.count(); number++) {
             int out = intervals.earliestOut(number);
             if (intervals.isReal(number) && out < intervals.latestIn(number)) {
-                add(out, NO_EFFECT, intervals.put(number));
-                add(out, NO_EFFECT, intervals.take(number));
+                placed.add(out, NO_EFFECT, intervals.put(number));
+                placed.add(out, NO_EFFECT, intervals.take(number));
             }
         }
     }
 
-    private void add(int position, int step, int operation) {
-        keys[operations.size()] = (4L * position + step) << KEY_BITS | operations.size();
-        operations.add(operation);
-    }
-
     /** Returns the linearization that {@link #arrange} has found. */
     int[] operations() {
-        long[] sorted = Sorting.sorted(keys, operations.size(), budget);
-        return Arrays.stream(sorted, 0, operations.size())
-                .mapToInt(key -> operations.get((int) (key & Integer.MAX_VALUE)))
-                .toArray();
+        return placed.inOrder(budget);
     }
 }

@@ -15,6 +15,7 @@ import io.ordeal.histories.encode.SearchResult.Valid;
 import io.ordeal.histories.model.Backlog;
 import io.ordeal.histories.model.FifoQueue;
 import io.ordeal.histories.model.LifoStack;
+import io.ordeal.histories.model.MinPriorityQueue;
 import io.ordeal.histories.model.Model;
 import io.ordeal.histories.model.UnorderedQueue;
 import io.ordeal.histories.search.Contradiction;
@@ -82,6 +83,15 @@ class QueueFastPathTest {
         assertThat(trial.share("Undecided")).isLessThan(0.1);
     }
 
+    @Test
+    void agreesWithAllOrdersSmallestFirst() {
+        var trial = new PriorityTrial(HISTORIES / 3);
+        assertThat(trial.get()).isEqualTo(Optional.empty());
+        assertThat(trial.rulings()).containsKeys("EMPTY_WHILE_OCCUPIED", "NOT_SMALLEST_FIRST");
+        assertThat(trial.share("Valid")).isBetween(0.3, 0.7);
+        assertThat(trial.share("Undecided")).isLessThan(0.1);
+    }
+
     private final FifoQueue fifo = new FifoQueue();
     private final UnorderedQueue pool = new UnorderedQueue();
 
@@ -143,6 +153,7 @@ class QueueFastPathTest {
         isExplained(SmallCollections.drawLarge(fifo, new SplittableRandom(seed), 5_000));
         isExplained(SmallCollections.drawLarge(pool, new SplittableRandom(seed), 5_000));
         isExplained(SmallCollections.drawLarge(new LifoStack(), new SplittableRandom(seed), 5_000));
+        isExplained(SmallCollections.drawLarge(new MinPriorityQueue(), new SplittableRandom(seed), 5_000));
     }
 
     /** Each of many elements is put in before the one ahead of it is taken. */
