@@ -25,18 +25,23 @@ final class BeamSearch {
 
     private static final int QUICK_WIDTHS = 2;
 
+    /** Looking for a violation elsewhere may take so many times the work that a dead end has taken. */
+    private static final int ELSEWHERE = 6;
+
     /**
      * Looking ahead helps, but can hide a way on, and where exactly there is none: so each width comes without, too.
      */
     private static final List<Width> WIDTHS = widths(Prunings.ALL, Prunings.ALL.withoutLookAhead());
 
     private final FrontierSearch search;
+    private final Budget budget;
     private final List<Width> widths;
     /** Empty if dead ends are not to be examined. */
     private final Optional<CounterexampleFinder<?>> finder;
 
     private int deadEnd = -1;
     private int timesStuck;
+    private long workBeforeDeadEnd;
     private int nextCheckpoint;
     private Optional<Refutation> found = Optional.empty();
 
@@ -69,7 +74,9 @@ final class BeamSearch {
                 new Width(SearchMode.counting(4096, blind), 16384, 1 << 21));
     }
 
-    private BeamSearch(FrontierSearch search, List<Width> widths, Optional<CounterexampleFinder<?>> finder) {
+    private BeamSearch(
+            FrontierSearch search, List<Width> widths, Optional<CounterexampleFinder<?>> finder, Budget budget) {
+        this.budget = budget;
         this.search = search;
         this.widths = widths;
         this.finder = finder;
@@ -79,19 +86,19 @@ final class BeamSearch {
     /** Returns a search from the beginning of a history. */
     static BeamSearch over(Encoding<?> encoding, CounterexampleFinder<?> finder, Budget budget) {
         var search = FrontierSearch.over(encoding, WIDTHS.getFirst().mode(), budget);
-        return new BeamSearch(search, WIDTHS, Optional.of(finder));
+        return new BeamSearch(search, WIDTHS, Optional.of(finder), budget);
     }
 
     /** Returns a search that goes on from where another one is. */
     static BeamSearch from(FrontierSearch.State other, CounterexampleFinder<?> finder, Budget budget) {
         var search = FrontierSearch.from(other, WIDTHS.getFirst().mode(), budget);
-        return new BeamSearch(search, WIDTHS, Optional.of(finder));
+        return new BeamSearch(search, WIDTHS, Optional.of(finder), budget);
     }
 
     /** Returns the same, but one that soon gives up, and does not examine dead ends. */
     static BeamSearch quick(FrontierSearch.State other, Budget budget) {
         var search = FrontierSearch.from(other, WIDTHS.getFirst().mode(), budget);
-        return new BeamSearch(search, WIDTHS.subList(0, QUICK_WIDTHS), Optional.empty());
+        return new BeamSearch(search, WIDTHS.subList(0, QUICK_WIDTHS), Optional.empty(), budget);
     }
 
     /** Goes on to {@code end}, or as far as it gets. */
@@ -109,6 +116,7 @@ final class BeamSearch {
             if (search.runTo(Math.min(end, Math.min(nextCheckpoint, relieved)))) {
                 continue;
             }
+            workBeforeDeadEnd = timesStuck == 0 ? budget.workDone() : workBeforeDeadEnd;
             if (isRefuted()) {
                 return Outcome.REFUTED;
             } else if (!widen()) {
@@ -123,6 +131,10 @@ final class BeamSearch {
             return false;
         }
         found = finder.get().find(search.position(), widths.get(timesStuck).effort());
+        if (found.isEmpty() && !search.isExact()) {
+            // This place may only be hard, and the violation elsewhere.
+            found = finder.get().anywhere(ELSEWHERE * (budget.workDone() - workBeforeDeadEnd));
+        }
         return found.isPresent() || search.isExact();
     }
 
@@ -164,7 +176,8 @@ final class BeamSearch {
     }
 
     private FirstViolation violation(Optional<Refutation> stretch) {
-        return new FirstViolation(search.position(), search.attempts(), stretch);
+        int end = stretch.map(it -> it.stretch().end()).orElse(search.position());
+        return new FirstViolation(end, end == search.position() ? search.attempts() : List.of(), stretch);
     }
 
     int position() {

@@ -5,6 +5,7 @@ import io.ordeal.histories.budget.BudgetExceededException;
 import io.ordeal.histories.encode.Automaton;
 import io.ordeal.histories.encode.Encoding;
 import io.ordeal.histories.encode.OperationTable;
+import io.ordeal.histories.search.frontier.FrontierSearch;
 import io.ordeal.histories.search.frontier.SearchMode;
 import io.ordeal.histories.search.frontier.SearchMode.Prunings;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class CounterexampleFinder<S> {
     private final boolean isPlain;
     private final Budget budget;
     private final OpenOperations openOperations;
+    private long workAnywhere = 2 * WORK;
 
     public CounterexampleFinder(Encoding<S> encoding, Budget budget) {
         this.encoding = encoding;
@@ -163,6 +165,29 @@ public final class CounterexampleFinder<S> {
     /** Finds the shortest stretch that ends with the return at {@code end}. */
     public Optional<Refutation> shortest(int end) {
         return find(end, WORK).map(this::shortest);
+    }
+
+    /**
+     * Finds a stretch anywhere in the history, by a generous search, which does not depend on which crashed operations took effect. It is for
+     * a search that is stuck before a violation.
+     *
+     * @param work that it may take; it does not look if that is little, or not much more than at an earlier look
+     */
+    public Optional<Refutation> anywhere(long work) {
+        if (!isPlain || work / GROWTH < workAnywhere) {
+            return Optional.empty();
+        }
+        workAnywhere = work;
+        try {
+            var search = FrontierSearch.over(
+                    encoding, SearchMode.generous(Prunings.ALL.withoutLookAhead()), budget.withWorkLimit(work));
+            boolean reachedEnd = search.run();
+            workAnywhere = Long.MAX_VALUE;
+            return reachedEnd ? Optional.empty() : shortest(search.position());
+        } catch (BudgetExceededException _) {
+            budget.check();
+            return Optional.empty();
+        }
     }
 
     private Optional<Refutation> refute(
