@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code ordeal} in a small checkout, with a JDK and a Maven that only say that they were called. */
 class LauncherTest {
@@ -112,6 +114,23 @@ class LauncherTest {
                     .isEqualTo(code);
         }
         assertThat(builds()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "test, true",
+        "test --runs 10 --time-limit 10s, true",
+        "test --time-limit=16m, true",
+        "test --runs=17, false",
+        "test --runs 100000 --time-limit 1, false",
+        "test --time-limit 1h, false",
+        "test --stop-after 1m, false",
+        "suite, false"
+    })
+    void onlyShortTestsDoWithoutTheOptimizingCompiler(String arguments, boolean without) throws Exception {
+        String command = folder.resolve("checkout/ordeal") + " " + arguments;
+        String started = run(List.of(command.split(" ")), Map.of("SHOW", "1")).output();
+        assertThat(started.contains("-XX:TieredStopAtLevel=1")).as(started).isEqualTo(without);
     }
 
     @Test
