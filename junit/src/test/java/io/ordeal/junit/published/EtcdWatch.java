@@ -33,7 +33,9 @@ class EtcdWatch {
                 .redirectErrorStream(true)
                 .start();
         String output = new String(ordeal.getInputStream().readAllBytes(), UTF_8);
-        String proof = output.replaceFirst("(?s).*?(Because.*?)\n\n.*", "$1").replace("\n  ", "\n");
+        String proof = output.replaceFirst("(?s).*?(?=Because)", "")
+                .replace("\n  ", "\n")
+                .strip();
         assertThat(ordeal.waitFor()).withFailMessage(() -> proof).isZero();
     }
 }

@@ -18,33 +18,33 @@ import org.testcontainers.containers.GenericContainer;
         link = "https://jepsen.io/analyses/mariadb-galera-cluster-12.1.2",
         fault = "all nodes are killed",
         anomaly = "acknowledged",
-        valid = "innodb_flush_log_at_trx_commit=1")
+        valid = "one node at a time is killed")
 class GaleraLostTransactions {
     static final String URL = "jdbc:mariadb://%s:%d/shop?user=shop&sessionVariables=wsrep_sync_wait=7";
 
     @Test
     void isFound() {
-        assertKeepsTransactions(0);
+        assertKeepsTransactions("5s kill all; 6s start; 30s kill all; 31s start");
     }
 
     @Test
     void staysValid() {
-        assertKeepsTransactions(1);
+        assertKeepsTransactions("5s kill n2; 6s start; 30s kill n3; 31s start");
     }
 
-    static void assertKeepsTransactions(int flush) {
+    static void assertKeepsTransactions(String faults) {
         try (var galera = Ordeal.nodes(
                 3,
                 (name, others) -> new GenericContainer<>(DebianImage.of("published/mariadb"))
                         .withExposedPorts(3306)
-                        .withCommand("galera-node", name, "--innodb-flush-log-at-trx-commit=" + flush))) {
+                        .withCommand("galera-node", name, "--innodb-flush-log-at-trx-commit=0"))) {
             assertThat(galera.transactions(node -> SqlLists.connect(node, URL, Connection.TRANSACTION_REPEATABLE_READ))
                             .perform((connection, txn) -> txn.run(
                                     list -> SqlLists.read(connection, list),
                                     (list, element) -> SqlLists.appendInMysql(connection, list, element)))
                             .keys(30)
                             .time(Duration.ofSeconds(40))
-                            .schedule("5s kill all; 6s start; 30s kill all; 31s start"))
+                            .schedule(faults))
                     .satisfies(ConsistencyModel.READ_COMMITTED);
         }
     }

@@ -200,9 +200,12 @@ final class LogTransactionAudit implements Audit {
                         .formatted(
                                 Phrases.did(txn, "appended %s and %s in one transaction".formatted(there, missing)),
                                 Phrases.did(poll(there), "read " + there)),
-                poll(later),
-                "read %s, which was appended later, and no process has read %s".formatted(later, missing),
+                "However, no process has read %s, although %s."
+                        .formatted(
+                                missing,
+                                Phrases.did(poll(later), "read %s, which was appended later,".formatted(later))),
                 txn,
-                poll(there));
+                poll(there),
+                poll(later));
     }
 }
