@@ -5,14 +5,16 @@ import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Resolves the names of simulated hosts, and no others. */
-public final class SimulatedResolverProvider extends InetAddressResolverProvider implements InetAddressResolver {
+/**
+ * Resolves the names of simulated hosts, and no others, while a simulation runs. Every JVM that has this module on its class path asks it, so that it
+ * leaves all names to the JDK otherwise.
+ */
+public final class SimulatedResolverProvider extends InetAddressResolverProvider {
 
     @Override
     public InetAddressResolver get(Configuration configuration) {
-        return this;
+        return new Resolver(configuration.builtinResolver());
     }
 
     @Override
@@ -20,21 +22,30 @@ public final class SimulatedResolverProvider extends InetAddressResolverProvider
         return "simulation";
     }
 
-    @Override
-    public Stream<InetAddress> lookupByName(String host, @Nullable LookupPolicy policy) throws UnknownHostException {
-        VirtualNetwork network = ProgramSimulation.current().network();
-        if (!network.knows(host)) {
-            throw new UnknownHostException(host);
-        }
-        return Stream.of(network.find(host, true));
-    }
+    private record Resolver(InetAddressResolver builtIn) implements InetAddressResolver {
 
-    @Override
-    public String lookupByAddress(byte[] address) throws UnknownHostException {
-        String name = ProgramSimulation.current().network().name(address);
-        if (name == null) {
-            throw new UnknownHostException("no simulated host has this address");
+        @Override
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
+            if (!ProgramSimulation.isRunning()) {
+                return builtIn.lookupByName(host, policy);
+            }
+            VirtualNetwork network = ProgramSimulation.current().network();
+            if (!network.knows(host)) {
+                throw new UnknownHostException(host);
+            }
+            return Stream.of(network.find(host, true));
         }
-        return name;
+
+        @Override
+        public String lookupByAddress(byte[] address) throws UnknownHostException {
+            if (!ProgramSimulation.isRunning()) {
+                return builtIn.lookupByAddress(address);
+            }
+            String name = ProgramSimulation.current().network().name(address);
+            if (name == null) {
+                throw new UnknownHostException("no simulated host has this address");
+            }
+            return name;
+        }
     }
 }
