@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,16 @@ final class ContainerDeployment implements Deployment {
     @Override
     public ClusterKind kind() {
         return ClusterKind.DOCKER;
+    }
+
+    @Override
+    public Optional<String> address(String name) {
+        return nodes.entrySet().stream()
+                .filter(node -> network.isPresent() && node.getKey().value().equals(name))
+                .flatMap(node -> Stream.ofNullable(node.getValue().getContainerInfo()))
+                .flatMap(running -> running.getNetworkSettings().getNetworks().values().stream())
+                .flatMap(connection -> Stream.ofNullable(connection.getIpAddress()))
+                .findFirst();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
@@ -19,6 +20,11 @@ interface Deployment extends AutoCloseable {
 
     /** Returns what the nodes run in. */
     ClusterKind kind();
+
+    /** Returns the address of a running container that other nodes know by this name. */
+    default Optional<String> address(String name) {
+        return Optional.empty();
+    }
 
     /** Starts the nodes, unless they are running. */
     void start();

@@ -212,6 +212,7 @@ public final class Ordeal
 
     /** Starts the nodes, unless they are running. */
     void start() {
+        NodeNameResolver.use(deployment);
         locked(deployment::start);
     }
 

@@ -3,6 +3,7 @@ package io.ordeal.junit.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.junit.Ordeal;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
@@ -19,6 +20,17 @@ class RedisSentinelIT {
             (name, others) -> new GenericContainer<>(DebianImage.of("redis"))
                     .withExposedPorts(6379, 26379)
                     .withCommand("with-sentinel", name, "n1"));
+
+    /** Sentinel announces the master by a name that only Docker knows. */
+    @Test
+    void clientsReachNodesByTheNamesThatTheStoreAnnounces() {
+        try (var sentinel = new Jedis("n2", 26379)) {
+            List<String> master = sentinel.sentinelGetMasterAddrByName("store");
+            try (var redis = new Jedis(master.getFirst(), Integer.parseInt(master.getLast()))) {
+                assertThat(redis.configGet("replica-announce-ip")).containsValue(master.getFirst());
+            }
+        }
+    }
 
     @Test
     void losesAcknowledgedWrites() {

@@ -1,0 +1,73 @@
+package io.ordeal.junit;
+
+import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.SimulatedResolverProvider;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.net.spi.InetAddressResolver;
+import java.net.spi.InetAddressResolverProvider;
+import java.security.Security;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets clients follow a store that announces its members by their names, such as {@code n2:9092}. The JDK finds this class by itself; tests do not call it.
+ *
+ * <p>All clusters have the same names, so that a thread gets the addresses of that cluster which its test has used last, and the JDK must not keep them.
+ */
+public final class NodeNameResolver extends InetAddressResolverProvider {
+
+    private static final String CACHE_SECONDS = "networkaddress.cache.ttl";
+
+    private static final InheritableThreadLocal<@Nullable Tests> TESTS = new InheritableThreadLocal<>();
+
+    /** The tests of one thread. Threads of clients may outlive a test, and then serve the next one. */
+    private record Tests(Thread thread, AtomicReference<Deployment> cluster) {}
+
+    /** Makes the names those of a cluster, for this thread and all that it has started or will start. */
+    @SuppressWarnings("ReferenceEquality") // Threads have no other.
+    static void use(Deployment cluster) {
+        Tests tests = TESTS.get();
+        if (tests == null || tests.thread() != Thread.currentThread()) {
+            TESTS.set(new Tests(Thread.currentThread(), new AtomicReference<>(cluster)));
+        } else {
+            tests.cluster().set(cluster);
+        }
+    }
+
+    /** Is called before the JDK looks up its first name, which is when it reads the property. */
+    @Override
+    public InetAddressResolver get(Configuration configuration) {
+        InetAddressResolver others = new SimulatedResolverProvider().get(configuration);
+        if (Security.getProperty(CACHE_SECONDS) == null && !ProgramSimulation.isRunning()) {
+            Security.setProperty(CACHE_SECONDS, "0");
+        }
+        return "0".equals(Security.getProperty(CACHE_SECONDS)) ? new Resolver(others) : others;
+    }
+
+    @Override
+    public String name() {
+        return "nodes of Ordeal";
+    }
+
+    private record Resolver(InetAddressResolver others) implements InetAddressResolver {
+
+        @Override
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
+            Optional<String> node = Optional.ofNullable(TESTS.get())
+                    .map(tests -> tests.cluster().get())
+                    .flatMap(cluster -> cluster.address(host));
+            return node.isPresent()
+                    ? Stream.of(InetAddress.getByAddress(
+                            host, InetAddress.ofLiteral(node.get()).getAddress()))
+                    : others.lookupByName(host, policy);
+        }
+
+        @Override
+        public String lookupByAddress(byte[] address) throws UnknownHostException {
+            return others.lookupByAddress(address);
+        }
+    }
+}
