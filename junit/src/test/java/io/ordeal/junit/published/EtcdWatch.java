@@ -28,7 +28,7 @@ class EtcdWatch {
 
     static void assertWatchesMissNothing(String system) throws Exception {
         String command =
-                "../ordeal test --system %s --workload watch --nodes 1 --faults none --time-limit 20s --store target/ordeal";
+                "../ordeal test --system %s --workload watch --nodes 1 --faults none --time-limit 60s --store target/ordeal";
         Process ordeal = new ProcessBuilder(command.formatted(system).split(" "))
                 .redirectErrorStream(true)
                 .start();

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         link = "https://jepsen.io/analyses/bufstream-0.1.0",
         fault = "late packets",
         anomaly = {"in a transaction that it aborted", "all of that transaction has taken effect"},
-        valid = "Kafka 4.1.0 with transaction.version=2")
+        valid = "Kafka 4.1.0 with transaction.version=2",
+        seeds = 16)
 class KafkaAbortedRead {
     @RegisterExtension
     static final Ordeal WITH_BUG = brokerAndProxy("3.9.1");
