@@ -28,8 +28,8 @@ class EtcdWatch {
 
     static void assertWatchesMissNothing(String system) throws Exception {
         String command =
-                "../ordeal test --system %s --workload watch --nodes 1 --faults none --time-limit 60s --store target/ordeal";
-        Process ordeal = new ProcessBuilder(command.formatted(system).split(" "))
+                "../ordeal test --workload watch --nodes 1 --faults none --time-limit 60s --store target/ordeal";
+        Process ordeal = new ProcessBuilder((command + " --system " + system).split(" "))
                 .redirectErrorStream(true)
                 .start();
         String output = new String(ordeal.getInputStream().readAllBytes(), UTF_8);

@@ -20,7 +20,7 @@ class PublishedBugsTest {
     @Test
     void eachTestHasAtMostFortyLines() throws IOException {
         for (var bug : PublishedBugs.all()) {
-            Path file = Path.of("src/test/java", bug.get("test").replace('.', '/') + ".java");
+            Path file = Path.of("src/test/java", String.valueOf(bug.get("test")).replace('.', '/') + ".java");
             assertThat(Files.readAllLines(file).stream().dropWhile(line -> !line.startsWith("class ")))
                     .as(bug.get("name"))
                     .hasSizeBetween(10, 40);
