@@ -17,6 +17,7 @@ public final class FoundAgainPage {
                 .toList();
         return PlainText.resource(FoundAgainPage.class, "head.md")
                 + sorted.stream().map(FoundAgainPage::line).collect(Collectors.joining())
+                + PlainText.resource(FoundAgainPage.class, "limits.md")
                 + sorted.stream().map(FoundAgainPage::section).collect(Collectors.joining());
     }
 
