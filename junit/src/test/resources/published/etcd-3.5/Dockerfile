@@ -1,5 +1,6 @@
 ARG BASE_IMAGE=debian:bookworm-slim
 FROM ${BASE_IMAGE}
-RUN echo 'deb http://deb.debian.org/debian trixie main' >/etc/apt/sources.list.d/trixie.list && apt-get update \
-    && apt-get install -y --no-install-recommends -t trixie "etcd-server=3.5.16-*" && rm -rf /var/lib/apt/lists/*
+# The next release of Debian has this version.
+RUN grep -rl bookworm /etc/apt/sources.list* | xargs sed -i s/bookworm/trixie/g && apt-get update \
+    && apt-get install -y --no-install-recommends "etcd-server=3.5.16-*" && rm -rf /var/lib/apt/lists/*
 ENTRYPOINT ["etcd"]
