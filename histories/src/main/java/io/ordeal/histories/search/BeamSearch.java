@@ -132,7 +132,7 @@ final class BeamSearch {
         }
         found = finder.get().find(search.position(), widths.get(timesStuck).effort());
         if (found.isEmpty() && !search.isExact()) {
-            // This place may only be hard, and the violation elsewhere.
+            // This part may be linearizable but hard to search, with a violation behind it.
             found = finder.get().anywhere(ELSEWHERE * (budget.workDone() - workBeforeDeadEnd));
         }
         return found.isPresent() || search.isExact();

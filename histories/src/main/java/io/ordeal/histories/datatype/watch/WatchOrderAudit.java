@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the next ones, {@code [[23 7] [24 8]]}; with none if the store no longer has them. {@code watch [20 2]} asks for two of them
  * at once. {@code read} completes with the index of
  * the store, from which a watch can go on. {@code delete} is a change to nil, and completes with {@code [index nil]}. {@code compact 20} lets
- * the store forget the changes before index 20, which allows a watch nothing but to complete with none.
+ * the store forget the changes before index 20: a watch that needs them completes with none, and may not skip them.
  *
  * <ul>
  *   <li>A watch that returns a change has returned all before it: those of acknowledged writes, and those that other watches saw.
