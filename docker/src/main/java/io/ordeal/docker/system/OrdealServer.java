@@ -41,6 +41,9 @@ record OrdealServer(Optional<Path> otherJar)
     /** Set by the launcher: the AOT cache that it made for servers. */
     private static final String AOT_CACHE = "ordeal.server.aot";
 
+    /** Set by the launcher: the class path for which it made that cache. */
+    private static final String JAR = "ordeal.server.jar";
+
     /** Answered once the start of the node is on its disk: an older copy would repeat the number of that start. */
     private static final Wire.Call READ = new Wire.Call("GET", "/v2/keys/?quorum=true", "");
 
@@ -123,7 +126,8 @@ record OrdealServer(Optional<Path> otherJar)
         Optional.ofNullable(System.getProperty(AOT_CACHE))
                 .map("-XX:AOTCache="::concat)
                 .ifPresent(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.ordeal.server.edge.ServerMain"));
+        String classPath = System.getProperty(JAR, System.getProperty("java.class.path"));
+        command.addAll(List.of("-cp", classPath, "io.ordeal.server.edge.ServerMain"));
         return Optional.of(command);
     }
 

@@ -266,6 +266,16 @@ class LauncherTest {
     }
 
     @Test
+    void serverOpensOnlyItsOwnJars() throws Exception {
+        executable("archive/ordeal", Files.readString(Path.of("../ordeal")));
+        file("archive/lib/ordeal-harness.jar", "");
+        Path server = file("archive/lib/ordeal-server-1.jar", "");
+        assertThat(run(List.of(folder.resolve("archive/ordeal").toString(), "server"), Map.of("SHOW", "1"))
+                        .output())
+                .contains("-cp " + server + " io.ordeal.server.edge.ServerMain");
+    }
+
+    @Test
     void archiveIsNotBuilt() throws Exception {
         executable("archive/ordeal", Files.readString(Path.of("../ordeal")));
         file("archive/lib/ordeal-harness.jar", "");

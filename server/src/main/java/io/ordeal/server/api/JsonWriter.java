@@ -3,7 +3,6 @@ package io.ordeal.server.api;
 import io.ordeal.server.format.Encoder;
 import io.ordeal.server.keys.Text;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Writes JSON exactly as Go's encoder does. Texts are UTF-8 already and are copied, except for characters that JSON or Go
@@ -12,6 +11,15 @@ import java.nio.charset.StandardCharsets;
 final class JsonWriter {
 
     private static final String HEX = "0123456789abcdef";
+
+    /** Whether a byte is an ASCII character that needs no escape. */
+    private static final boolean[] PLAIN = new boolean[256];
+
+    static {
+        for (int character = ' '; character < 0x80; character++) {
+            PLAIN[character] = "\"\\<>&".indexOf(character) < 0;
+        }
+    }
 
     private final Encoder out;
 
@@ -61,7 +69,7 @@ final class JsonWriter {
 
     /** @param name of letters, which need no escapes */
     JsonWriter name(String name) {
-        ascii(separate().int8('"'), name).int8('"').int8(':');
+        separate().int8('"').latin1(name).int8('"').int8(':');
         first = true;
         return this;
     }
@@ -90,7 +98,7 @@ final class JsonWriter {
     }
 
     private JsonWriter literal(String value) {
-        ascii(separate(), value);
+        separate().latin1(value);
         return this;
     }
 
@@ -98,7 +106,7 @@ final class JsonWriter {
         separate().int8('"');
         int count = text.length();
         if (isPlain(text)) {
-            out.raw(text.toBytes()).int8('"');
+            text.writeRawTo(out).int8('"');
             return this;
         }
         for (int position = 0; position < count; ) {
@@ -116,24 +124,22 @@ final class JsonWriter {
 
     /** Whether the text has only ASCII characters that need no escape, as most do. */
     private static boolean isPlain(Text text) {
+        boolean plain = true;
         for (int position = 0; position < text.length(); position++) {
-            byte next = text.byteAt(position);
-            if (next < ' ' || next == '"' || next == '\\' || next == '<' || next == '>' || next == '&') {
-                return false;
-            }
+            plain &= PLAIN[text.byteAt(position) & 0xFF];
         }
-        return true;
+        return plain;
     }
 
     /** Writes the character at {@code position}, which is not ASCII, and returns its length in the text. */
     private int multibyte(Text text, int position) {
         int size = Utf8.size(text, position);
         if (size == 0) {
-            ascii(out, "\\ufffd");
+            out.latin1("\\ufffd");
             return 1;
         }
         if (size == 3 && isLineSeparator(text, position)) {
-            ascii(out, "\\u202").int8(HEX.charAt(text.byteAt(position + 2) & 0xF));
+            out.latin1("\\u202").int8(HEX.charAt(text.byteAt(position + 2) & 0xF));
             return size;
         }
         for (int offset = 0; offset < size; offset++) {
@@ -151,9 +157,9 @@ final class JsonWriter {
     private void character(byte character) {
         switch (character) {
             case '"', '\\' -> out.int8('\\').int8(character);
-            case '\n' -> ascii(out, "\\n");
-            case '\r' -> ascii(out, "\\r");
-            case '\t' -> ascii(out, "\\t");
+            case '\n' -> out.latin1("\\n");
+            case '\r' -> out.latin1("\\r");
+            case '\t' -> out.latin1("\\t");
             case '<', '>', '&' -> escape(character);
             default -> {
                 if (character < ' ') {
@@ -166,7 +172,7 @@ final class JsonWriter {
     }
 
     private void escape(byte character) {
-        ascii(out, "\\u00").int8(HEX.charAt(character >> 4)).int8(HEX.charAt(character & 0xF));
+        out.latin1("\\u00").int8(HEX.charAt(character >> 4)).int8(HEX.charAt(character & 0xF));
     }
 
     private Encoder separate() {
@@ -175,9 +181,5 @@ final class JsonWriter {
         }
         first = false;
         return out;
-    }
-
-    private static Encoder ascii(Encoder out, String characters) {
-        return out.raw(characters.getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -39,12 +39,16 @@ final class RequestValidator {
     private static boolean hasValidHost(HttpRequest head) {
         List<String> hosts = head.headers().getAll(HttpHeaderNames.HOST);
         boolean mayBeMissing = head.protocolVersion().minorVersion() == 0;
-        return hosts.isEmpty()
-                ? mayBeMissing
-                : hosts.size() == 1 && hosts.getFirst().chars().allMatch(RequestValidator::isAllowedInHost);
+        return hosts.isEmpty() ? mayBeMissing : hosts.size() == 1 && isValidHost(hosts.getFirst());
     }
 
-    private static boolean isAllowedInHost(int character) {
-        return character < 0x80 && (Character.isLetterOrDigit(character) || HOST_PUNCTUATION.indexOf(character) >= 0);
+    private static boolean isValidHost(String host) {
+        for (int position = 0; position < host.length(); position++) {
+            char next = host.charAt(position);
+            if (next >= 0x80 || (!Character.isLetterOrDigit(next) && HOST_PUNCTUATION.indexOf(next) < 0)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,10 +23,6 @@ final class ResponseEncoder {
 
     /** Longer bodies are not copied. */
     private static final int SHORT_BYTES = 16 << 10;
-
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
-                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
-            .withZone(ZoneOffset.UTC);
 
     private static volatile FormattedDate latest = new FormattedDate(Long.MIN_VALUE, "");
 
@@ -131,12 +126,20 @@ final class ResponseEncoder {
     }
 
     private static String date() {
-        Instant now = Instant.now();
+        long second = System.currentTimeMillis() / 1000;
         FormattedDate known = latest;
-        if (known.second() != now.getEpochSecond()) {
-            known = new FormattedDate(now.getEpochSecond(), DATE.format(now));
+        if (known.second() != second) {
+            known = new FormattedDate(second, date(second));
             latest = known;
         }
         return known.date();
+    }
+
+    /** Formats a second since 1970 (RFC 9110, 5.6.7). A pattern with names of days and months would load the data of locales. */
+    static String date(long second) {
+        String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC));
+        boolean oneDigit = date.charAt("Thu, 1".length()) == ' ';
+        return oneDigit ? date.replace(", ", ", 0") : date;
     }
 }

@@ -57,6 +57,9 @@ final class Server implements AutoCloseable {
     private final List<InetSocketAddress> clientAddresses = new ArrayList<>();
     private boolean closed;
 
+    /** Passes on the replies of this batch. Only accessed on the loop. */
+    private List<Runnable> replies = new ArrayList<>();
+
     /** Whether this member was removed from its cluster. Only the loop changes it. */
     private volatile boolean removed;
 
@@ -158,6 +161,7 @@ final class Server implements AutoCloseable {
 
     private void afterBatch() {
         node.clients().flush();
+        sendReplies();
         if (node.isRemoved() && !removed) {
             removed = true;
             try {
@@ -171,6 +175,18 @@ final class Server implements AutoCloseable {
                     settings.id(),
                     settings.folder().toAbsolutePath());
             end.complete(null);
+        }
+    }
+
+    /**
+     * Lets the replies of a batch follow its messages and disk writes, so that followers and the disk work while the loop sends them:
+     * each takes a system call.
+     */
+    private void sendReplies() {
+        if (!replies.isEmpty()) {
+            List<Runnable> due = replies;
+            replies = new ArrayList<>();
+            loop.executeLater(() -> due.forEach(Runnable::run));
         }
     }
 
@@ -255,7 +271,8 @@ final class Server implements AutoCloseable {
     }
 
     private void handle(Request request, Consumer<Reply> answer) {
-        loop.execute(() -> node.clients().handle(request, reply -> answer.accept(withListenerOnLoop(reply))));
+        loop.execute(() ->
+                node.clients().handle(request, reply -> replies.add(() -> answer.accept(withListenerOnLoop(reply)))));
     }
 
     private Reply withListenerOnLoop(Reply reply) {

@@ -87,7 +87,7 @@ record ServerSettings(
 
     /** As in etcd: five seconds plus two election timeouts. */
     Duration requestTimeout() {
-        return Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2));
+        return Duration.ofSeconds(5).plus(electionTimeout).plus(electionTimeout);
     }
 
     /** The URL under which other members reach this one, unless it was changed through the API. */

@@ -104,6 +104,16 @@ public final class Encoder {
         return this;
     }
 
+    /** Writes a byte for each character, of which none may be beyond ISO 8859-1. */
+    @SuppressWarnings("deprecation") // The only way to copy them without a further array.
+    public Encoder latin1(String characters) {
+        int length = characters.length();
+        reserve(length);
+        characters.getBytes(0, length, bytes, size);
+        size += length;
+        return this;
+    }
+
     /** Writes the bytes of another encoder from {@code from} up to but not including {@code to}. */
     public Encoder part(Encoder other, int from, int to) {
         reserve(to - from);

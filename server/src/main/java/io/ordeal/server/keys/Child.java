@@ -25,6 +25,16 @@ public final class Child {
         this.earliest = Math.min(node.earliestExpiry(), Math.min(earliestExpiry(left), earliestExpiry(right)));
     }
 
+    /** A copy with subtrees whose heights and expiries are those of the original's. It reads neither them nor the node, which is seldom cached. */
+    private Child(Child original, @Nullable Child left, @Nullable Child right) {
+        this.name = original.name;
+        this.node = original.node;
+        this.left = left;
+        this.right = right;
+        this.height = original.height;
+        this.earliest = original.earliest;
+    }
+
     public Text name() {
         return name;
     }
@@ -68,9 +78,13 @@ public final class Child {
         if (order == 0) {
             return new Child(tree.name, node, tree.left, tree.right);
         }
-        return order < 0
-                ? tree.balanced(with(tree.left, name, node), tree.right)
-                : tree.balanced(tree.left, with(tree.right, name, node));
+        Child old = order < 0 ? tree.left : tree.right;
+        Child changed = with(old, name, node);
+        Child left = order < 0 ? changed : tree.left;
+        Child right = order < 0 ? tree.right : changed;
+        return changed.height == height(old) && changed.earliest == earliestExpiry(old)
+                ? new Child(tree, left, right)
+                : tree.balanced(left, right);
     }
 
     static @Nullable Child without(@Nullable Child tree, Text name) {

@@ -65,6 +65,11 @@ public final class Text implements Comparable<Text> {
         return out.bytes(bytes);
     }
 
+    /** Writes the text without its length. */
+    public Encoder writeRawTo(Encoder out) {
+        return out.raw(bytes);
+    }
+
     public static Text readFrom(Decoder in) throws FormatException {
         byte[] bytes = in.bytes();
         return bytes.length == 0 ? EMPTY : new Text(bytes);

@@ -19,6 +19,11 @@ final class EventRecorder {
     /** The state's digest is recorded after every such number of entries. */
     private static final int APPLIED = 256;
 
+    /** After so many digests they are {@value #SPARSER} times as rare: each costs as much as ten writes. */
+    private static final int FIRST_DIGESTS = 256;
+
+    private static final int SPARSER = 16;
+
     private final NodeId self;
     private final Clock clock;
     private final Consumer<? super EventRecord> sink;
@@ -70,7 +75,8 @@ final class EventRecorder {
      * @param digest computes the digest of the state machine after it
      */
     void applied(EntryId entry, LongSupplier digest) {
-        if (entry.index() % APPLIED == 0) {
+        int distance = entry.index() <= FIRST_DIGESTS * APPLIED ? APPLIED : SPARSER * APPLIED;
+        if (entry.index() % distance == 0) {
             record(new RaftEvent.Applied(entry.index(), entry.term(), digest.getAsLong()));
         }
     }

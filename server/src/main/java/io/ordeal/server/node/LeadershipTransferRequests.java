@@ -29,7 +29,7 @@ final class LeadershipTransferRequests {
         this.identity = identity;
         this.raft = raft;
         this.clock = clock;
-        this.patience = election.multipliedBy(2).toNanos();
+        this.patience = 2 * election.toNanos();
     }
 
     boolean isEmpty() {

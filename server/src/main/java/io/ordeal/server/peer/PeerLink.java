@@ -11,6 +11,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.NodeId;
 import java.net.ConnectException;
@@ -90,7 +91,7 @@ final class PeerLink {
 
     /** Resolves the address on a thread that may block, then connects. */
     void connect() {
-        Thread.ofVirtual().name("resolve " + peer).start(() -> {
+        Thread.ofPlatform().daemon().name("resolve " + peer).start(() -> {
             try {
                 var resolved = new InetSocketAddress(InetAddress.getByName(address.getHostString()), address.getPort());
                 whenRunning(() -> connectTo(resolved));
@@ -191,7 +192,7 @@ final class PeerLink {
     }
 
     private void opened(OutgoingLinkHandler handler) {
-        LOG.info("link to {} at {} is open", peer, address);
+        LOG.info("link to {} at {} is open", peer, NetUtil.toSocketAddressString(address));
         failures = 0;
         lastProblem = "";
         open = Optional.of(handler);
@@ -202,7 +203,7 @@ final class PeerLink {
             return;
         }
         if (!problem.equals(lastProblem)) {
-            LOG.warn("no link to {} at {}: {}; retrying", peer, address, problem);
+            LOG.warn("no link to {} at {}: {}; retrying", peer, NetUtil.toSocketAddressString(address), problem);
             lastProblem = problem;
         }
         long most = settings.maxPause().toMillis();

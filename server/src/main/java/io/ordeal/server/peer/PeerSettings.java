@@ -27,16 +27,21 @@ public record PeerSettings(
     static final int PINGS_PER_SILENCE = 4;
 
     Duration pingInterval() {
-        return idleTimeout.dividedBy(PINGS_PER_SILENCE);
+        return partOfIdleTimeout(PINGS_PER_SILENCE);
     }
 
     /** A longer attempt to connect is given up, since TCP repeats lost packets ever more slowly. */
     Duration connectTimeout() {
-        return idleTimeout.dividedBy(2);
+        return partOfIdleTimeout(2);
     }
 
     /** Returns the longest pause between two attempts to connect. */
     Duration maxPause() {
-        return idleTimeout.dividedBy(2);
+        return partOfIdleTimeout(2);
+    }
+
+    /** {@link Duration#dividedBy} would initialize {@code BigDecimal}, which takes a twentieth of the start of a server. */
+    private Duration partOfIdleTimeout(int parts) {
+        return Duration.ofNanos(idleTimeout.toNanos() / parts);
     }
 }
