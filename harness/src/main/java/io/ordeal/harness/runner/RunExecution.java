@@ -262,9 +262,10 @@ public final class RunExecution {
 
     /** Returns why a run is to end now: a violation comes before an interrupt. */
     private static Optional<String> earlyEnd(List<String> violations, BooleanSupplier interrupt) {
-        return violations.isEmpty()
-                ? Optional.of(TestRun.INTERRUPTED).filter(_ -> interrupt.getAsBoolean())
-                : Optional.of(TestRun.VIOLATION);
+        if (!violations.isEmpty()) {
+            return Optional.of(TestRun.VIOLATION);
+        }
+        return interrupt.getAsBoolean() ? Optional.of(TestRun.INTERRUPTED) : Optional.empty();
     }
 
     /** Takes the events to the file, to the history and to the listener. */

@@ -88,12 +88,15 @@ final class ConfigurationInvariant {
     /** Checks a node after an event. Its committed configurations must have been recorded before. */
     void check(NodeName node, long start, RaftState raft) {
         InForce before = inForce.get(node);
+        if (before != null
+                && before.start() == start
+                && before.log() == raft.log()
+                && before.commit() == raft.commitIndex()) {
+            return;
+        }
         InForce now = before == null || before.start() != start
                 ? find(start, raft, 0).orElseGet(() -> preceding(start, raft))
                 : after(before, raft);
-        if (now.equals(before)) {
-            return;
-        }
         inForce.put(node, now);
         if (now.index() > 0 && (before == null || before.index() != now.index())) {
             checkSingleChange(node, now);
@@ -122,16 +125,15 @@ final class ConfigurationInvariant {
 
     /** Updates the configuration in force from new log entries only. */
     private InForce after(InForce before, RaftState raft) {
-        if (before.log() == raft.log() && before.commit() == raft.commitIndex()) {
-            return before;
-        }
         long common = before.log().commonPrefix(raft.log());
         boolean kept = before.index() <= common;
-        return find(before.start(), raft, kept ? common : 0)
-                .orElseGet(() -> kept && before.index() > raft.log().base().index()
-                        ? new InForce(
-                                before.start(), raft.log(), raft.commitIndex(), before.index(), before.configuration())
-                        : preceding(before.start(), raft));
+        Optional<InForce> appended = find(before.start(), raft, kept ? common : 0);
+        if (appended.isPresent()) {
+            return appended.get();
+        }
+        return kept && before.index() > raft.log().base().index()
+                ? new InForce(before.start(), raft.log(), raft.commitIndex(), before.index(), before.configuration())
+                : preceding(before.start(), raft);
     }
 
     private static Optional<InForce> find(long start, RaftState raft, long after) {

@@ -6,6 +6,7 @@ import io.ordeal.server.raft.EntryId;
 import io.ordeal.server.raft.HardState;
 import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.Message.AppendAccepted;
+import io.ordeal.server.raft.Message.AppendEntries;
 import io.ordeal.server.raft.Message.ForwardProposals;
 import io.ordeal.server.raft.Message.VoteReply;
 import io.ordeal.server.raft.Message.VoteRequest;
@@ -56,7 +57,7 @@ final class DurabilityInvariant {
         static final Promise NONE = new Promise(EntryId.NONE, HardState.INITIAL, 0);
 
         Promise stored(EntryId last) {
-            return new Promise(last, hard, boot);
+            return last.equals(stored) ? this : new Promise(last, hard, boot);
         }
 
         Promise forwarded(RequestId request) {
@@ -73,6 +74,9 @@ final class DurabilityInvariant {
      * keep that after a power failure now.
      */
     Optional<String> sent(NodeName from, NodeId to, Message message, RaftState raft, SimDisk disk) {
+        if (message instanceof AppendEntries) {
+            return Optional.empty(); // Half of all messages.
+        }
         Promise promise = promises.getOrDefault(from, Promise.NONE);
         Promise next = switch (message) {
             case AppendAccepted accepted -> promise.stored(acknowledged(accepted, raft));

@@ -124,7 +124,9 @@ final class RaftInvariants {
     /** Checks a step of a node, unless there has been a violation. */
     void stepped(SimNode host, RaftState before, Input input, Step step) {
         if (violations.isEmpty()) {
-            StepInvariant.check(before, input, step, what -> report("rules of Raft: " + host.name() + " " + what));
+            for (String what : StepInvariant.violations(before, input, step)) {
+                report("rules of Raft: " + host.name() + " " + what);
+            }
         }
     }
 

@@ -102,9 +102,9 @@ final class SimNetwork {
     }
 
     private Connection connection(NodeName from, NodeName to) {
-        return connections
-                .computeIfAbsent(from, _ -> new LinkedHashMap<>())
-                .computeIfAbsent(to, _ -> new Connection(from, to));
+        Map<NodeName, Connection> outgoing = connections.computeIfAbsent(from, _ -> new LinkedHashMap<>());
+        Connection known = outgoing.get(to);
+        return known != null ? known : outgoing.computeIfAbsent(to, _ -> new Connection(from, to));
     }
 
     /**
@@ -148,10 +148,36 @@ final class SimNetwork {
     }
 
     private void deliver(Connection connection, IntSupplier bytes, Runnable arrive, Duration delay) {
-        long sent = timeline.nanos();
-        int generation = connection.generation;
         connection.inFlight++;
-        Runnable end = () -> {
+        timeline.schedule(delay, new Delivery(connection, bytes, arrive));
+    }
+
+    /** A message that is under way. It runs when it has come to the end of its link. */
+    private final class Delivery implements Runnable {
+        private final Connection connection;
+        private final IntSupplier bytes;
+        private final Runnable arrive;
+        private final long sent = timeline.nanos();
+        private final int generation;
+
+        Delivery(Connection connection, IntSupplier bytes, Runnable arrive) {
+            this.connection = connection;
+            this.bytes = bytes;
+            this.arrive = arrive;
+            this.generation = connection.generation;
+        }
+
+        @Override
+        public void run() {
+            connection.inFlight--;
+            if (delayedByAmbush.cuts(connection.from, connection.to)) {
+                timeline.schedule(ambushDelay, this::end);
+            } else {
+                end();
+            }
+        }
+
+        private void end() {
             if (ambush.cuts(connection.from, connection.to)) {
                 return;
             }
@@ -161,15 +187,7 @@ final class SimNetwork {
                 countIfOlderThanRestart(connection, sent);
                 arrive.run();
             }
-        };
-        timeline.schedule(delay, () -> {
-            connection.inFlight--;
-            if (delayedByAmbush.cuts(connection.from, connection.to)) {
-                timeline.schedule(ambushDelay, end);
-            } else {
-                end.run();
-            }
-        });
+        }
     }
 
     private void countIfOlderThanRestart(Connection connection, long sent) {

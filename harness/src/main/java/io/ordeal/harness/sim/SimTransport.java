@@ -2,6 +2,7 @@ package io.ordeal.harness.sim;
 
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.server.node.Node;
 import io.ordeal.server.peer.MessageCodec;
 import io.ordeal.server.ports.Network;
 import io.ordeal.server.raft.Input;
@@ -9,6 +10,7 @@ import io.ordeal.server.raft.Message;
 import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +44,29 @@ record SimTransport(
         }
     }
 
+    /** A message for a node: its length, and its arrival. One object, since Java's quick compiler creates lambdas slowly. */
+    private record Addressed(NodeId from, SimNode to, Message message)
+            implements IntSupplier, Runnable, Consumer<Node> {
+
+        @Override
+        public int getAsInt() {
+            return MessageCodec.encode(message).length;
+        }
+
+        @Override
+        public void run() {
+            to.run(this);
+        }
+
+        @Override
+        public void accept(Node server) {
+            server.receive(from, message);
+        }
+    }
+
     private final class Port implements Network {
         private final NodeName from;
+        private final Consumer<String> report = invariants::report;
         private @Nullable SimNode host;
 
         Port(NodeName from) {
@@ -55,15 +78,14 @@ record SimTransport(
             SimNode sender = sender();
             RaftState raft = sender.raft();
             if (raft != null) {
-                durability.sent(from, to, message, raft, sender.disk()).ifPresent(invariants::report);
+                durability.sent(from, to, message, raft, sender.disk()).ifPresent(report);
                 invariants.sent(sender, message, raft);
             }
             SimNode target = hosts.find(to).orElse(null);
             if (target != null) {
-                IntSupplier bytes = () -> MessageCodec.encode(message).length;
-                Runnable arrive = () -> target.run(server -> server.receive(sender.id(), message));
-                network.send(from, target.name(), bytes, arrive);
-                network.keep(from, target.name(), message.getClass(), bytes, arrive);
+                var packet = new Addressed(sender.id(), target, message);
+                network.send(from, target.name(), packet, packet);
+                network.keep(from, target.name(), message.getClass(), packet, packet);
             }
         }
 

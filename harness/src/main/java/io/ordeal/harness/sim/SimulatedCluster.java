@@ -142,9 +142,13 @@ public final class SimulatedCluster implements HttpCluster {
     /** Checks a node after each of its events, and tells the faults that wait for one. */
     private final class Checks implements SimNode.Listener {
 
+        private final Consumer<String> report = invariants::report;
+
         @Override
         public void stepped(SimNode node, RaftState before, Optional<Input> input, Step step) {
-            input.ifPresent(cause -> invariants.stepped(node, before, cause, step));
+            if (input.isPresent()) {
+                invariants.stepped(node, before, input.get(), step);
+            }
             faults.ambush().stepped(node, input, step);
         }
 
@@ -167,10 +171,10 @@ public final class SimulatedCluster implements HttpCluster {
                 if (node.disk().isUntrusted()) {
                     invariants.report("durability: " + node.name() + " goes on after a write has failed");
                 }
-                watches.violation(node, node.server().orElseThrow().state()).ifPresent(invariants::report);
-                durability.removed(node.name(), raft, node.disk()).ifPresent(invariants::report);
-                durability.committed(raft, hosts).ifPresent(invariants::report);
-                progress.violation(timeline.nanos()).ifPresent(invariants::report);
+                watches.violation(node, node.server().orElseThrow().state()).ifPresent(report);
+                durability.removed(node.name(), raft, node.disk()).ifPresent(report);
+                durability.committed(raft, hosts).ifPresent(report);
+                progress.violation(timeline.nanos()).ifPresent(report);
             }
             List<EventRecord> fresh = node.takeFreshEvents();
             if (!fresh.isEmpty()) {

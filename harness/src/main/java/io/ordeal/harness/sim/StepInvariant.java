@@ -14,20 +14,21 @@ import io.ordeal.server.raft.RaftLog;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Role;
 import io.ordeal.server.raft.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Each step of a node is one that the rules of Raft allow (Figure 2). Most steps against the rules do no harm unless a leader fails or a
  * message is late in just that moment, which may take thousands of runs; so the step itself is the violation.
  *
- * @param report gets what the node has done wrong
+ * @param wrong collects what the node has done wrong
  */
-record StepInvariant(RaftState before, Input input, RaftState after, List<Effect> effects, Consumer<String> report) {
+record StepInvariant(RaftState before, Input input, RaftState after, List<Effect> effects, List<String> wrong) {
 
-    static void check(RaftState before, Input input, Step step, Consumer<String> report) {
-        var invariant = new StepInvariant(before, input, step.state(), step.effects(), report);
+    /** Returns what the node has done wrong in a step. */
+    static List<String> violations(RaftState before, Input input, Step step) {
+        var invariant = new StepInvariant(before, input, step.state(), step.effects(), new ArrayList<>());
         if (input instanceof Input.Received(NodeId from, Message message)) {
             invariant.checkTerm(message);
             invariant.checkMatch(from, message);
@@ -43,6 +44,7 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
                 invariant.checkSent(send.to(), send.message());
             }
         }
+        return invariant.wrong;
     }
 
     /** A message of an earlier term is refused or ignored, and one of a later term makes a follower of any node (§5.1). */
@@ -51,11 +53,11 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
         if (message.term() > 0
                 && message.term() < before.term()
                 && (!after.equals(before) || effects.stream().anyMatch(Effect.Arm.class::isInstance))) {
-            report.accept("has acted on " + name(message) + " in term " + before.term());
+            wrong.add("has acted on " + name(message) + " in term " + before.term());
         } else if (!isElection
                 && message.term() > before.term()
                 && (after.term() < message.term() || after.isLeader())) {
-            report.accept("has not given way to " + name(message) + " in term " + before.term());
+            wrong.add("has not given way to " + name(message) + " in term " + before.term());
         }
     }
 
@@ -78,7 +80,7 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
 
     private void checkMatch(NodeId follower, long acknowledged) {
         if (match(after, follower) > acknowledged) {
-            report.accept("counts the entries up to " + match(after, follower) + " for " + follower
+            wrong.add("counts the entries up to " + match(after, follower) + " for " + follower
                     + ", which has acknowledged those up to " + acknowledged);
         }
     }
@@ -91,18 +93,18 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
 
     private void checkNothingTakenBack() {
         if (after.term() < before.term()) {
-            report.accept("has gone back from term " + before.term() + " to " + after.term());
+            wrong.add("has gone back from term " + before.term() + " to " + after.term());
         } else if (after.term() == before.term()
                 && before.hardState().vote().isPresent()
                 && !before.hardState().equals(after.hardState())) {
-            report.accept("has taken back its vote of term " + after.term());
+            wrong.add("has taken back its vote of term " + after.term());
         } else if (after.commitIndex() < before.commitIndex()) {
-            report.accept("has gone back from commit index " + before.commitIndex() + " to " + after.commitIndex());
+            wrong.add("has gone back from commit index " + before.commitIndex() + " to " + after.commitIndex());
         } else if (after.snapshot().index() < before.snapshot().index()) {
-            report.accept("has replaced the snapshot up to " + before.snapshot().last() + " by an older one");
+            wrong.add("has replaced the snapshot up to " + before.snapshot().last() + " by an older one");
         } else if (after.log().lastIndex() < before.log().lastIndex()
                 && has(before.log(), after.log().last())) {
-            report.accept("has dropped the entries after " + after.log().last() + ", with which nothing conflicts");
+            wrong.add("has dropped the entries after " + after.log().last() + ", with which nothing conflicts");
         }
     }
 
@@ -119,7 +121,7 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
             case Input _ -> before.isLeader() && after.log().id(commit).term() == before.term();
         };
         if (!isAllowed) {
-            report.accept(
+            wrong.add(
                     "has committed " + after.log().id(commit) + " in term " + after.term() + ", which no rule allows");
         }
     }
@@ -137,7 +139,7 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
                         || (input instanceof Input.Persisted(EntryId last)
                                 && last.equals(after.log().id(durable))));
         if (!isStored) {
-            report.accept("takes its log for durable up to " + durable + ", which the disk has not said");
+            wrong.add("takes its log for durable up to " + durable + ", which the disk has not said");
         }
     }
 
@@ -157,7 +159,7 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
                 return;
             }
         }
-        report.accept("does not store all that has changed, in term " + after.term() + " and up to "
+        wrong.add("does not store all that has changed, in term " + after.term() + " and up to "
                 + after.log().last());
     }
 
@@ -170,9 +172,8 @@ record StepInvariant(RaftState before, Input input, RaftState after, List<Effect
             case Message _ -> true;
         };
         if (!isAllowed) {
-            report.accept(
-                    "has sent " + name(message) + " to " + to + ", which its state does not allow: its log ends with "
-                            + after.log().last() + ", and is committed up to " + after.commitIndex());
+            wrong.add("has sent " + name(message) + " to " + to + ", which its state does not allow: its log ends with "
+                    + after.log().last() + ", and is committed up to " + after.commitIndex());
         }
     }
 

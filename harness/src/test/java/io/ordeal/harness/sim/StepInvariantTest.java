@@ -19,7 +19,6 @@ import io.ordeal.server.raft.RaftSettings;
 import io.ordeal.server.raft.RaftState;
 import io.ordeal.server.raft.Snapshot;
 import io.ordeal.server.raft.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -47,9 +46,7 @@ class StepInvariantTest {
     }
 
     private static List<String> violations(Input input, Step step) {
-        var violations = new ArrayList<String>();
-        StepInvariant.check(FOLLOWER, input, step, violations::add);
-        return violations;
+        return StepInvariant.violations(FOLLOWER, input, step);
     }
 
     private static List<String> violations(Message received, Message actedOn) {

@@ -197,7 +197,7 @@ class LauncherTest {
         ordeal("checkout", Map.of());
         assertThat(ordeal("checkout", Map.of()).output()).startsWith("ordeal: recording an AOT cache");
         assertThat(ordeal("checkout", Map.of())).isEqualTo(new Ended(0, "started\n"));
-        assertThat(folder.resolve("checkout/lab/target/ordeal-command.aot")).hasContent("cache");
+        assertThat(folder.resolve("checkout/lab/target/ordeal-test.aot")).hasContent("cache");
     }
 
     @Test

@@ -4,8 +4,11 @@ import io.ordeal.server.keys.Condition;
 import io.ordeal.server.keys.KeyNode;
 import io.ordeal.server.keys.Text;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 
 /** The typed parameters of a request. Values are valid if {@link #problem} is empty. */
 record Parameters(String method, FormParameters form) {
@@ -13,25 +16,34 @@ record Parameters(String method, FormParameters form) {
     private static final long LATEST_MILLIS =
             Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
-    /** The first invalid parameter, in etcd's order, which is visible to clients. */
+    /** What may be wrong with each parameter, in etcd's order, which is visible to clients. */
+    private static final List<Map.Entry<Parameter, BiFunction<Parameters, Parameter, Optional<EtcdError>>>> CHECKS =
+            List.of(
+                    Map.entry(Parameter.PREV_INDEX, Parameters::badIndex),
+                    Map.entry(Parameter.WAIT_INDEX, Parameters::badIndex),
+                    Map.entry(Parameter.RECURSIVE, Parameters::badFlag),
+                    Map.entry(Parameter.SORTED, Parameters::badFlag),
+                    Map.entry(Parameter.WAIT, Parameters::badFlag),
+                    Map.entry(Parameter.DIR, Parameters::badFlag),
+                    Map.entry(Parameter.QUORUM, Parameters::badFlag),
+                    Map.entry(Parameter.STREAM, Parameters::badFlag),
+                    Map.entry(Parameter.WAIT, (given, _) -> given.badWait()),
+                    Map.entry(Parameter.PREV_VALUE, (given, _) -> given.badPrevValue()),
+                    Map.entry(Parameter.NO_VALUE_ON_SUCCESS, Parameters::badFlag),
+                    Map.entry(Parameter.TTL, (given, _) -> given.badTtl()),
+                    Map.entry(Parameter.PREV_EXIST, Parameters::badUnquotedFlag),
+                    Map.entry(Parameter.REFRESH, Parameters::badUnquotedFlag),
+                    Map.entry(Parameter.REFRESH, (given, _) -> given.badRefresh()));
+
+    /** The first invalid parameter. */
     Optional<EtcdError> problem() {
-        return form.problem()
-                .map(EtcdError::invalidForm)
-                .or(() -> badIndex(Parameter.PREV_INDEX))
-                .or(() -> badIndex(Parameter.WAIT_INDEX))
-                .or(() -> badFlag(Parameter.RECURSIVE))
-                .or(() -> badFlag(Parameter.SORTED))
-                .or(() -> badFlag(Parameter.WAIT))
-                .or(() -> badFlag(Parameter.DIR))
-                .or(() -> badFlag(Parameter.QUORUM))
-                .or(() -> badFlag(Parameter.STREAM))
-                .or(this::badWait)
-                .or(this::badPrevValue)
-                .or(() -> badFlag(Parameter.NO_VALUE_ON_SUCCESS))
-                .or(this::badTtl)
-                .or(() -> badUnquotedFlag(Parameter.PREV_EXIST))
-                .or(() -> badUnquotedFlag(Parameter.REFRESH))
-                .or(this::badRefresh);
+        Optional<EtcdError> problem = form.problem().map(EtcdError::invalidForm);
+        for (var check : CHECKS) {
+            if (problem.isEmpty() && form.value(check.getKey()).isPresent()) {
+                problem = check.getValue().apply(this, check.getKey());
+            }
+        }
+        return problem;
     }
 
     boolean is(Parameter field) {

@@ -32,12 +32,10 @@ public final class EventDetector {
         if (before.term() != after.term()) {
             events.add(new RaftEvent.TermBegan(before.term()));
         }
-        after.hardState()
-                .vote()
-                .filter(_ -> !before.hardState().equals(after.hardState()))
-                .ifPresent(candidate -> {
-                    events.add(new RaftEvent.VoteGranted(candidate));
-                });
+        Optional<NodeId> vote = after.hardState().vote();
+        if (vote.isPresent() && !before.hardState().equals(after.hardState())) {
+            events.add(new RaftEvent.VoteGranted(vote.get()));
+        }
         RoleName from = part(before.role());
         RoleName to = part(after.role());
         if (from != to) {
@@ -91,8 +89,7 @@ public final class EventDetector {
                     events.add(new RaftEvent.SnapshotTaken(snapshot.index(), snapshot.bytes()));
                 }
             }
-            case Input.Received(NodeId from, var _) ->
-                follower(before, after, from).ifPresent(events::add);
+            case Input.Received(NodeId from, var _) -> follower(before, after, from, events);
             case Input.TimedOut _,
                     Input.PeerProcessEnded _,
                     Input.Proposed _,
@@ -104,25 +101,22 @@ public final class EventDetector {
         }
     }
 
-    /** Returns the event if a snapshot transfer has ended, or the follower has lost entries confirmed in this term. */
-    private static Optional<RaftEvent> follower(RaftState before, RaftState after, NodeId to) {
+    /** Adds an event if a snapshot transfer has ended, or the follower has lost entries confirmed in this term. */
+    private static void follower(RaftState before, RaftState after, NodeId to, List<RaftEvent> events) {
         if (!(before.role() instanceof Role.Leader then) || !(after.role() instanceof Role.Leader now)) {
-            return Optional.empty();
+            return;
         }
         Progress old = then.followers().find(to);
         Progress progress = now.followers().find(to);
         if (old == null || progress == null) {
-            return Optional.empty();
+            return;
         }
         if (progress.matchIndex() < old.matchIndex()) {
-            return Optional.of(new RaftEvent.FollowerLostEntries(to, old.matchIndex(), progress.nextIndex() - 1));
+            events.add(new RaftEvent.FollowerLostEntries(to, old.matchIndex(), progress.nextIndex() - 1));
+        } else if (progress.transfer().isEmpty() && old.transfer().isPresent()) {
+            events.add(new RaftEvent.SnapshotSent(
+                    to, old.transfer().get().snapshot().index()));
         }
-        if (progress.transfer().isPresent()) {
-            return Optional.empty();
-        }
-        return old.transfer()
-                .map(transfer ->
-                        new RaftEvent.SnapshotSent(to, transfer.snapshot().index()));
     }
 
     /** Returns the name of a role as events show it. */

@@ -338,7 +338,9 @@ final class ClientRequestHandler implements ClientRequests {
 
     /** Raft has made a step. */
     void stepped(RaftState before, RaftState after) {
-        lease.ifPresent(held -> held.stepped(after));
+        if (lease.isPresent()) {
+            lease.get().stepped(after);
+        }
         boolean newLeader = before.term() != after.term() || !before.leader().equals(after.leader());
         if (newLeader && after.leader().isPresent()) {
             leaderChanged();

@@ -13,7 +13,9 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Translates between node ids and the API's member ids, and describes members for the API. Members are described as
@@ -24,6 +26,7 @@ final class MemberDirectory {
     private final NodeSettings settings;
     private final StateMachine machine;
     private final Instant started;
+    private final Map<String, String> idsByUrl = new TreeMap<>();
     private Instant followedSince;
 
     MemberDirectory(NodeSettings settings, StateMachine machine, long wallMillis) {
@@ -64,7 +67,8 @@ final class MemberDirectory {
      */
     String id(NodeId node) {
         return initialPeerUrl(node)
-                .map(peerUrl -> Long.toHexString(hash(peerUrl + settings.token())))
+                .map(peerUrl ->
+                        idsByUrl.computeIfAbsent(peerUrl, _ -> Long.toHexString(hash(peerUrl + settings.token()))))
                 .orElse(node.value());
     }
 

@@ -69,7 +69,9 @@ public final class Followers {
         if (position < 0) {
             throw new IllegalStateException(node + " is not a follower");
         }
-        Progress[] next = progress.clone();
+        // With the quick compiler, clone() is a call into the JVM.
+        var next = new Progress[progress.length];
+        System.arraycopy(progress, 0, next, 0, next.length);
         next[position] = changed;
         return new Followers(nodes, next);
     }

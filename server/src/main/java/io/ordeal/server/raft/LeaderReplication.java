@@ -73,9 +73,8 @@ final class LeaderReplication {
             return state;
         }
         Progress updated = leader.progress(from).accepted(accepted.matchIndex(), accepted.round(), leader.round());
-        Progress progress = updated.transfer()
-                        .filter(sent -> isTransferDone(state, updated, sent))
-                        .isPresent()
+        Progress progress = updated.transfer().isPresent()
+                        && isTransferDone(state, updated, updated.transfer().get())
                 ? updated.withoutTransfer()
                 : updated;
         RaftState recorded = state.withRole(leader.with(from, progress));
@@ -182,7 +181,7 @@ final class LeaderReplication {
         if (always && out.size() == sent) {
             progress = sendAppendEntries(state, leader, to, progress, 0, out);
         }
-        return progress.equals(before) ? state : state.withRole(leader.with(to, progress));
+        return out.size() == sent ? state : state.withRole(leader.with(to, progress));
     }
 
     /** Returns whether nothing is left to send, or too many entries are unanswered. */

@@ -97,7 +97,12 @@ public final class RaftLog {
             throw new IndexOutOfBoundsException("entries after " + index + " are compacted in a " + this);
         }
         int from = slot(Math.min(index, last) + 1);
-        return List.of(Arrays.copyOfRange(tape.entries, from, slot(Math.min(end, last) + 1)));
+        int to = slot(Math.min(end, last) + 1);
+        return switch (to - from) {
+            case 0 -> List.of();
+            case 1 -> List.of(tape.entries[from]);
+            default -> List.of(Arrays.copyOfRange(tape.entries, from, to));
+        };
     }
 
     /** Returns all entries after {@code index}. */
