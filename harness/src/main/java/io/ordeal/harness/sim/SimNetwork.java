@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.IntSupplier;
 
 /**
  * The network between the nodes. It delays, loses, duplicates and reorders messages, and more so where it is impaired.
@@ -50,6 +49,15 @@ final class SimNetwork {
     private long latestRestart;
     private long olderThanRestart;
 
+    /** A message, as far as the network knows it. */
+    interface NetworkMessage {
+
+        int bytes();
+
+        /** Hands it to its receiver, which may happen never or more than once. */
+        void arrive();
+    }
+
     /** The connection for messages from one node to another. */
     private static final class Connection {
         private final NodeName from;
@@ -80,12 +88,11 @@ final class SimNetwork {
     }
 
     /**
-     * Sends a message from one node to another; {@code arrive} runs on each arrival, which may be never or more than once.
+     * Sends a message from one node to another.
      *
-     * @param bytes length of the message
      * @throws IllegalStateException if a node floods another, so that virtual time would hardly advance
      */
-    void send(NodeName from, NodeName to, IntSupplier bytes, Runnable arrive) {
+    void send(NodeName from, NodeName to, NetworkMessage message) {
         Connection connection = connection(from, to);
         if (connection.inFlight >= LONGEST_QUEUE) {
             throw new IllegalStateException(
@@ -95,9 +102,9 @@ final class SimNetwork {
             return;
         }
         connection.open = true;
-        deliver(connection, bytes, arrive);
+        deliver(connection, message);
         if (random.nextDouble() < settings.duplication()) {
-            deliver(connection, bytes, arrive);
+            deliver(connection, message);
         }
     }
 
@@ -111,13 +118,13 @@ final class SimNetwork {
      * Holds back a copy of some messages, whether or not they arrive now. Each link has one of each kind, so that those of rare kinds
      * stay for long.
      */
-    void keep(NodeName from, NodeName to, Class<?> kind, IntSupplier bytes, Runnable arrive) {
+    void keep(NodeName from, NodeName to, Class<?> kind, NetworkMessage message) {
         if (settings.keptCopies() == 0) {
             return;
         }
         Connection connection = connection(from, to);
         if (!connection.copies.containsKey(kind) || random.nextInt(settings.keptCopies()) == 0) {
-            connection.copies.put(kind, () -> deliver(connection, bytes, arrive, delay()));
+            connection.copies.put(kind, () -> deliver(connection, message, delay()));
         }
     }
 
@@ -135,35 +142,33 @@ final class SimNetwork {
         }
     }
 
-    private void deliver(Connection connection, IntSupplier bytes, Runnable arrive) {
+    private void deliver(Connection connection, NetworkMessage message) {
         long now = timeline.nanos();
         SimImpairments impairments = impaired.get(connection.from);
         if (impairments == null) {
-            deliver(connection, bytes, arrive, orderedDelay(connection, now));
+            deliver(connection, message, orderedDelay(connection, now));
             return;
         }
-        for (long departure : impairments.departures(connection.to, now, bytes)) {
-            deliver(connection, bytes, arrive, delay().plusNanos(departure - now));
+        for (long departure : impairments.departures(connection.to, now, message::bytes)) {
+            deliver(connection, message, delay().plusNanos(departure - now));
         }
     }
 
-    private void deliver(Connection connection, IntSupplier bytes, Runnable arrive, Duration delay) {
+    private void deliver(Connection connection, NetworkMessage message, Duration delay) {
         connection.inFlight++;
-        timeline.schedule(delay, new Delivery(connection, bytes, arrive));
+        timeline.schedule(delay, new Delivery(connection, message));
     }
 
     /** A message that is under way. It runs when it has come to the end of its link. */
     private final class Delivery implements Runnable {
         private final Connection connection;
-        private final IntSupplier bytes;
-        private final Runnable arrive;
+        private final NetworkMessage message;
         private final long sent = timeline.nanos();
         private final int generation;
 
-        Delivery(Connection connection, IntSupplier bytes, Runnable arrive) {
+        Delivery(Connection connection, NetworkMessage message) {
             this.connection = connection;
-            this.bytes = bytes;
-            this.arrive = arrive;
+            this.message = message;
             this.generation = connection.generation;
         }
 
@@ -182,10 +187,10 @@ final class SimNetwork {
                 return;
             }
             if (grudge.cuts(connection.from, connection.to)) {
-                droppedPackets.add(Fate.DROPPED, connection.from, connection.to, new Traffic(1, bytes.getAsInt()));
+                droppedPackets.add(Fate.DROPPED, connection.from, connection.to, new Traffic(1, message.bytes()));
             } else if (connection.generation == generation) {
                 countIfOlderThanRestart(connection, sent);
-                arrive.run();
+                message.arrive();
             }
         }
     }

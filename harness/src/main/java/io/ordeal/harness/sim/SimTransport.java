@@ -11,7 +11,6 @@ import io.ordeal.server.raft.NodeId;
 import io.ordeal.server.raft.RaftState;
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends messages between the servers of simulated nodes, and notifies them when a connection ends. */
@@ -44,17 +43,17 @@ record SimTransport(
         }
     }
 
-    /** A message for a node: its length, and its arrival. One object, since Java's quick compiler creates lambdas slowly. */
+    /** A message for a node. It is also the event of its arrival there, since Java's quick compiler creates lambdas slowly. */
     private record Addressed(NodeId from, SimNode to, Message message)
-            implements IntSupplier, Runnable, Consumer<Node> {
+            implements SimNetwork.NetworkMessage, Consumer<Node> {
 
         @Override
-        public int getAsInt() {
+        public int bytes() {
             return MessageCodec.encode(message).length;
         }
 
         @Override
-        public void run() {
+        public void arrive() {
             to.run(this);
         }
 
@@ -83,9 +82,9 @@ record SimTransport(
             }
             SimNode target = hosts.find(to).orElse(null);
             if (target != null) {
-                var packet = new Addressed(sender.id(), target, message);
-                network.send(from, target.name(), packet, packet);
-                network.keep(from, target.name(), message.getClass(), packet, packet);
+                var addressed = new Addressed(sender.id(), target, message);
+                network.send(from, target.name(), addressed);
+                network.keep(from, target.name(), message.getClass(), addressed);
             }
         }
 

@@ -35,6 +35,18 @@ class SimNetworkTest {
 
     private record Arrival(int message, long millis) {}
 
+    private record Sent(Runnable onArrival) implements SimNetwork.NetworkMessage {
+        @Override
+        public int bytes() {
+            return BYTES;
+        }
+
+        @Override
+        public void arrive() {
+            onArrival.run();
+        }
+    }
+
     private static SimSettings reliableNetwork() {
         return new SimSettings(
                 Duration.ofMillis(20),
@@ -58,8 +70,7 @@ class SimNetworkTest {
             network.send(
                     from,
                     to,
-                    () -> BYTES,
-                    () -> arrived.add(new Arrival(message, (timeline.nanos() - begun) / 1_000_000)));
+                    new Sent(() -> arrived.add(new Arrival(message, (timeline.nanos() - begun) / 1_000_000))));
         }
         while (timeline.step()) {
             // until nothing is left to arrive
@@ -75,7 +86,7 @@ class SimNetworkTest {
     void nodeThatFloodsAnotherFails() {
         var arrived = new ArrayList<Integer>();
         assertThatThrownBy(() -> IntStream.range(0, 5000)
-                        .forEach(message -> network.send(A, B, () -> BYTES, () -> arrived.add(message))))
+                        .forEach(message -> network.send(A, B, new Sent(() -> arrived.add(message)))))
                 .hasMessage("n1 floods n2: 4096 messages are under way");
         while (timeline.step()) {
             // until all have arrived
@@ -120,10 +131,10 @@ class SimNetworkTest {
     @Test
     void oneCopyOfEachKindArrivesLateUntilItsConnectionEnds() {
         var arrived = new ArrayList<String>();
-        network.keep(A, B, String.class, () -> BYTES, () -> arrived.add("replaced"));
-        network.keep(A, B, String.class, () -> BYTES, () -> arrived.add("latest"));
-        network.keep(A, B, Long.class, () -> BYTES, () -> arrived.add("of another kind"));
-        network.keep(A, C, Long.class, () -> BYTES, () -> arrived.add("for another node"));
+        network.keep(A, B, String.class, new Sent(() -> arrived.add("replaced")));
+        network.keep(A, B, String.class, new Sent(() -> arrived.add("latest")));
+        network.keep(A, B, Long.class, new Sent(() -> arrived.add("of another kind")));
+        network.keep(A, C, Long.class, new Sent(() -> arrived.add("for another node")));
         assertThat(late(arrived)).containsExactlyInAnyOrder("latest", "of another kind");
         network.disconnect(A);
         assertThat(late(arrived)).isEmpty();
@@ -194,7 +205,7 @@ class SimNetworkTest {
                 .isEqualTo(IntStream.range(0, MESSAGES)
                         .mapToObj(i -> new Arrival(i, 10L * (i + 1) + 1))
                         .toList());
-        IntStream.range(0, MESSAGES).forEach(_ -> network.send(A, C, () -> BYTES, () -> {}));
+        IntStream.range(0, MESSAGES).forEach(_ -> network.send(A, C, new Sent(() -> {})));
         assertThat(sent(A, B)).as("the queue is full but for one").hasSize(1);
         assertThat(endImpairments(bandwidth).facts())
                 .containsEntry("throttled n1->n2", traffic(100))
@@ -209,10 +220,10 @@ class SimNetworkTest {
         sent(C, A);
         sent(B, C);
         var arrived = new ArrayList<String>();
-        network.send(A, B, () -> BYTES, () -> arrived.add("under way"));
-        network.send(B, C, () -> BYTES, () -> arrived.add("elsewhere"));
+        network.send(A, B, new Sent(() -> arrived.add("under way")));
+        network.send(B, C, new Sent(() -> arrived.add("elsewhere")));
         assertThat(network.disconnect(A)).isEqualTo(2);
-        network.send(A, B, () -> BYTES, () -> arrived.add("too early"));
+        network.send(A, B, new Sent(() -> arrived.add("too early")));
         while (timeline.step()) {
             // until nothing is left to arrive
         }
