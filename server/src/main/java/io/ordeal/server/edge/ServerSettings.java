@@ -87,7 +87,7 @@ record ServerSettings(
 
     /** As in etcd: five seconds plus two election timeouts. */
     Duration requestTimeout() {
-        return Duration.ofSeconds(5).plus(electionTimeout).plus(electionTimeout);
+        return Duration.ofSeconds(5).plusNanos(2 * electionTimeout.toNanos());
     }
 
     /** The URL under which other members reach this one, unless it was changed through the API. */

@@ -57,7 +57,7 @@ public record NodeSettings(
         if (!members.isEmpty() && members.stream().map(Member::node).noneMatch(id::equals)) {
             throw new IllegalArgumentException(id + " is not among the members " + members);
         }
-        if (election.compareTo(heartbeat.plus(heartbeat).plus(heartbeat)) < 0) {
+        if (election.toNanos() < 3 * heartbeat.toNanos()) {
             throw new IllegalArgumentException("the election timeout (" + election.toMillis()
                     + " ms) must be at least three heartbeats (of " + heartbeat.toMillis() + " ms)");
         }
