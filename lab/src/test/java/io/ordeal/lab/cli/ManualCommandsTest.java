@@ -88,6 +88,9 @@ class ManualCommandsTest {
     @BeforeAll
     static void startServer() throws Exception {
         server = Optional.of(CommandServer.start(folder));
+        CommandResult first =
+                run("./ordeal test --cluster sim --faults kill --seed 7 --time-limit 10s && mv store .store", Map.of());
+        assertThat(first.code()).as(first.out()).isZero();
     }
 
     @AfterAll
@@ -106,16 +109,15 @@ class ManualCommandsTest {
     @BeforeEach
     void createFiles() throws Exception {
         for (Path file : children(folder)) {
-            if (!List.of("ordeal", ".server").contains(file.getFileName().toString())) {
+            if (!List.of("ordeal", ".server", ".store")
+                    .contains(file.getFileName().toString())) {
                 remove(file);
             }
         }
         for (Path sample : children(Path.of("src/test/resources/manual"))) {
             Files.copy(sample, folder.resolve(sample.getFileName()));
         }
-        assertThat(run("./ordeal test --cluster sim --faults kill --seed 7 --time-limit 10s", Map.of())
-                        .code())
-                .isZero();
+        assertThat(run("cp -R -P .store store", Map.of()).code()).isZero();
     }
 
     private static List<Path> children(Path parent) throws IOException {
