@@ -36,7 +36,8 @@ class ManualCommandsTest {
             "--seeds 100", "--seeds 100 --for 1s",
             "--runs 100+", "--runs 2",
             "--times 100", "--times 5",
-            "--time-limit 5m", "--time-limit 30s");
+            "--time-limit 5m", "--time-limit 10s",
+            "^(\\./ordeal test)(?!.*--(time-limit|seed) )", "$1 --time-limit 10s");
 
     /** Commands of which only the options are checked, with the reason. */
     private static final Map<String, String> ONLY_PARSED = Map.of(

@@ -188,8 +188,9 @@ class TlsTest {
 
     private static KeyPairGenerator generator(String algorithm) throws GeneralSecurityException {
         var generator = KeyPairGenerator.getInstance(algorithm);
-        if (algorithm.equals("EC")) {
-            generator.initialize(256);
+        if (!algorithm.equals("Ed25519")) {
+            // An RSA key of the usual length takes seconds to find.
+            generator.initialize(algorithm.equals("EC") ? 256 : 1024);
         }
         return generator;
     }
