@@ -42,11 +42,8 @@ class OwnStoreIT {
     void flawIsFoundAndExplained() {
         makeImage(true);
         assertThat(failures())
-                .contains(
-                        "The store is not correct. Because process",
-                        "However, process",
-                        "-Dordeal.seed=",
-                        "report.html");
+                .containsSubsequence(
+                        "The store is not correct.", "Because ", "However, process", "-Dordeal.seed=", "report.html");
     }
 
     @Test
