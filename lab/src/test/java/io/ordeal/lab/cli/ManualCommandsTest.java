@@ -37,6 +37,7 @@ class ManualCommandsTest {
             "--runs 100+", "--runs 2",
             "--times 100", "--times 5",
             "--time-limit 5m", "--time-limit 10s",
+            // Tests that name neither a time nor a seed.
             "^(\\./ordeal test)(?!.*--(time-limit|seed) )", "$1 --time-limit 10s");
 
     /** Commands of which only the options are checked, with the reason. */
@@ -89,6 +90,7 @@ class ManualCommandsTest {
     @BeforeAll
     static void startServer() throws Exception {
         server = Optional.of(CommandServer.start(folder));
+        // Each page begins with a copy of this run as store/latest.
         CommandResult first =
                 run("./ordeal test --cluster sim --faults kill --seed 7 --time-limit 10s && mv store .store", Map.of());
         assertThat(first.code()).as(first.out()).isZero();
