@@ -366,6 +366,41 @@
 
   <profiles>
     <profile>
+      <!-- .ci/controls: the classes named *Control, which run real stores for minutes, in place of all other tests. -->
+      <id>controls</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <includes>
+                    <include>**/*Control.java</include>
+                  </includes>
+                  <!-- One class at a time: each already runs as many clusters as two processors can serve. -->
+                  <forkCount>1</forkCount>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                  <!-- Apart from those of the other tests, whose failures would otherwise count here. -->
+                  <reportsDirectory>${project.build.directory}/control-reports</reportsDirectory>
+                  <summaryFile>${project.build.directory}/control-reports/summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn install -P publish: also jars with the sources and the documentation of the API; with -Dgpg.skip=false, signatures, too -->
       <id>publish</id>
       <properties>
