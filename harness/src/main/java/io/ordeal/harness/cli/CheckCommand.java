@@ -25,6 +25,7 @@ import io.ordeal.histories.model.WithInitialState;
 import io.ordeal.histories.model.WithInitialState.Certainty;
 import io.ordeal.histories.op.Literal;
 import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.Unjudged;
 import io.ordeal.histories.txn.ConsistencyModel;
 import io.ordeal.histories.txn.DataType;
 import io.ordeal.histories.txn.KeyAssumption;
@@ -372,14 +373,19 @@ final class CheckCommand implements Callable<Integer> {
         try {
             boolean byKey = independent || (history.isKeyed() && checker.readsValues());
             Limits limits = limits(terminal);
-            Judgement judgement =
-                    Judgement.ofPart(found(checker, byKey, history, terminal, limits), checker, byKey, history);
+            Check check = history.read(() -> checker.begin(byKey, limits));
+            Judgement judgement = Judgement.ofPart(found(checker, check, history, terminal), checker, byKey, history);
             Finding strict = judgement.finding();
             if (restsOnNil(strict, holdsNil(checker), history)) {
                 // A checker for anything else does not know reads that say nothing.
                 Optional<Finding> lenient =
                         strict.checker().equals(LinearizabilityChecker.NAME) && history.canBeReadAgain()
-                                ? Optional.of(found(named(NilRead.ANYTHING, false), byKey, history, terminal, limits))
+                                ? Optional.of(found(
+                                        checker,
+                                        history.read(() ->
+                                                named(NilRead.ANYTHING, false).begin(byKey, limits)),
+                                        history,
+                                        terminal))
                                 : Optional.empty();
                 judgement = Judgement.of(strict, history.reads(), lenient);
             }
@@ -387,6 +393,10 @@ final class CheckCommand implements Callable<Integer> {
             Finding finding = judgement.finding();
             page.ifPresent(it -> it.add(checker, byKey, finding));
             Verdict verdict = output.print(history, judgement);
+            Unjudged unjudged = check.unjudged();
+            if (!unjudged.isEmpty()) {
+                output.line("  " + unjudged.text());
+            }
             List<Explanation> explanations = verdict == Verdict.INVALID ? explanations(history, finding) : List.of();
             output.explain(finding, explanations);
             output.write(history.name(), judgement, verdict, explanations);
@@ -396,9 +406,7 @@ final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private static Finding found(Checker checker, boolean byKey, HistoryFile history, Terminal terminal, Limits limits)
-            throws IOException {
-        Check check = history.read(() -> checker.begin(byKey, limits));
+    private static Finding found(Checker checker, Check check, HistoryFile history, Terminal terminal) {
         terminal.transientStatus(history.name() + "   checking");
         try {
             return Finding.of(checker.name(), check.finding());

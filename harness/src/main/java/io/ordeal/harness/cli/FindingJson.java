@@ -11,6 +11,7 @@ import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Keyword;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Unjudged;
 import io.ordeal.histories.txn.Anomaly;
 import io.ordeal.histories.txn.ConsistencyModel;
 import io.ordeal.histories.txn.TransactionEvidence;
@@ -34,11 +35,21 @@ final class FindingJson {
 
     /** @param explanations of an invalid history */
     static String line(String file, Judgement judgement, Verdict verdict, List<Explanation> explanations) {
+        return line(file, judgement, verdict, explanations, new Unjudged());
+    }
+
+    static String line(
+            String file, Judgement judgement, Verdict verdict, List<Explanation> explanations, Unjudged unjudged) {
         Finding finding = judgement.finding();
         Map<String, @Nullable Object> json = head(file, verdict);
         json.put("checker", finding.checker());
         json.put("summary", finding.summary());
         judgement.assumption().ifPresent(assumption -> json.put("assumption", assumption));
+        if (!unjudged.isEmpty()) {
+            json.put(
+                    "not-judged",
+                    unjudged.items().stream().map(FindingJson::item).toList());
+        }
         if (finding.evidence().isPresent() && finding.evidence().get() instanceof TransactionEvidence evidence) {
             put(evidence, json);
         } else if (!explanations.isEmpty()) {
@@ -47,6 +58,16 @@ final class FindingJson {
                     explanations.stream().map(FindingJson::explanation).toList());
         }
         return text(json);
+    }
+
+    private static Map<String, Object> item(Unjudged.Item item) {
+        var json = new LinkedHashMap<String, Object>();
+        json.put("what", item.what());
+        json.put("times", item.times());
+        if (item.firstEvent() != Unjudged.NO_EVENT) {
+            json.put("first-event", item.firstEvent());
+        }
+        return json;
     }
 
     private static Map<String, @Nullable Object> explanation(Explanation explanation) {

@@ -3,6 +3,7 @@ package io.ordeal.histories.audit;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Unjudged;
 
 /**
  * Checks one property of a history, operation by operation. {@link Auditing} calls it in the order of the events.
@@ -30,4 +31,9 @@ public interface Audit {
 
     /** Returns the result, after the last operation ended. */
     Finding finding();
+
+    /** Returns the parts of the history that the {@linkplain #finding finding} does not cover. Call it after that. */
+    default Unjudged unjudged() {
+        return new Unjudged();
+    }
 }

@@ -8,6 +8,7 @@ import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,6 +83,13 @@ public final class AuditByKey implements Audit {
         }
         String count = findings.size() == 1 ? "" : Phrases.severalAre(findings.size(), "key") + " valid, such as ";
         return new Finding.Valid(count + details(findings.subList(0, 1)), evidence);
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        var all = new Unjudged();
+        audits.values().forEach(own -> all.addAll(own.unjudged()));
+        return all;
     }
 
     /** Returns the text of the first findings, and the keys of the others. */

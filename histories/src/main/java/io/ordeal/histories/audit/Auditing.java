@@ -6,6 +6,7 @@ import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Openings;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -64,5 +65,10 @@ public final class Auditing {
             }
         }
         return audit.finding();
+    }
+
+    /** Returns the parts of the history that the {@linkplain #finding finding} does not cover. Call it after that. */
+    public Unjudged unjudged() {
+        return audit.unjudged();
     }
 }

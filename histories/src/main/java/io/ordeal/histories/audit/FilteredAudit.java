@@ -6,6 +6,7 @@ import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -60,6 +61,11 @@ public final class FilteredAudit implements Audit {
     @Override
     public boolean isViolated() {
         return violated || ((others.isEmpty() || !isExcusable) && audit.isViolated());
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return audit.unjudged();
     }
 
     @Override

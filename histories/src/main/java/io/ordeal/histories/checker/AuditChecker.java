@@ -8,6 +8,7 @@ import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -63,6 +64,11 @@ record AuditChecker(
             @Override
             public Finding finding() {
                 return auditing.finding();
+            }
+
+            @Override
+            public Unjudged unjudged() {
+                return auditing.unjudged();
             }
         };
     }

@@ -2,6 +2,7 @@ package io.ordeal.histories.checker;
 
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Unjudged;
 
 /** A history on its way through a checker, event by event. Not thread-safe. */
 public interface Check {
@@ -16,4 +17,9 @@ public interface Check {
 
     /** Returns the finding on all events so far. Operations that are still open never complete. Call it once. */
     Finding finding();
+
+    /** Returns the parts of the history that the {@linkplain #finding finding} does not cover. Call it after that. */
+    default Unjudged unjudged() {
+        return new Unjudged();
+    }
 }
