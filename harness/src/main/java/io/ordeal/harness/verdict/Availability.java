@@ -49,6 +49,9 @@ final class Availability {
     /** Operations that may rightly wait for something. */
     private static final String WATCH = "watch";
 
+    /** Operations that read what has changed since an earlier one. */
+    private static final Set<String> WAITING = Set.of(WATCH, "poll");
+
     /** Number of operations in a row that must have failed. */
     private static final int MIN_ATTEMPTS = 4;
 
@@ -432,8 +435,17 @@ final class Availability {
                 : Optional.of(ClientRouting.node(operation.process(), nodes));
     }
 
-    /** An operation is served if it has an answer, even if that says that a condition does not hold. */
+    /** Returns whether an operation changes nothing. */
+    static boolean isRead(Operation operation) {
+        return READING.contains(operation.f()) || WAITING.contains(operation.f());
+    }
+
     private boolean isServed(Operation operation) {
+        return isServed(history, operation);
+    }
+
+    /** An operation is served if it has an answer, even if that says that a condition does not hold. */
+    static boolean isServed(History history, Operation operation) {
         boolean refused = operation
                 .completion()
                 .flatMap(Completion::error)

@@ -8,6 +8,7 @@ import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.fault.Fault;
 import java.time.Duration;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ final class Recovery {
     private static final int OVERLOADED_PART = 10;
 
     private final TestPlan plan;
+    private final History history;
     private final RunPhases phases;
     private final Duration lag;
 
@@ -39,24 +41,64 @@ final class Recovery {
     /** Requests that were answered, each with its client before it. */
     private final TreeSet<String> answered = new TreeSet<>();
 
+    /** Clients that had an answer within the limit. */
+    private final TreeSet<Long> reached = new TreeSet<>();
+
+    /** Requests that have succeeded for some client. */
+    private final TreeSet<String> possible = new TreeSet<>();
+
+    /** Nodes that have performed a change. */
+    private final TreeSet<String> changing = new TreeSet<>();
+
     Recovery(TestPlan plan, History history, RunPhases phases) {
         this.plan = plan;
+        this.history = history;
         this.phases = phases;
         this.lag = RunPhases.lag(history, phases.healed().orElse(Long.MAX_VALUE));
+        phases.recovery().stream()
+                .filter(operation -> operation.outcome() == Outcome.OK && isInTime(operation))
+                .forEach(this::addSuccess);
         phases.recovery().forEach(this::add);
     }
 
+    private void addSuccess(Operation operation) {
+        possible.add(request(operation));
+        if (!Availability.isRead(operation)) {
+            history.responder(operation).map(Responder::node).ifPresent(changing::add);
+        }
+    }
+
+    /** A client that is busy until the limit may begin a request just before it. If the first attempt is served, it has not waited. */
     private void add(Operation operation) {
         long client = operation.process() % plan.concurrency();
-        String request = operation.f() + " " + key(operation.argument());
+        String request = request(operation);
         SortedMap<String, Operation> open = unanswered.computeIfAbsent(client, _ -> new TreeMap<>());
-        boolean isServed = operation.outcome() == Outcome.OK;
-        if (isServed && isInTime(operation)) {
+        boolean isServed = operation.outcome() == Outcome.OK || hasLostRace(operation);
+        if (isServed && (isInTime(operation) || (reached.contains(client) && !open.containsKey(request)))) {
             answered.add(client + " " + request);
+            reached.add(client);
             open.remove(request);
         } else if (!answered.contains(client + " " + request)) {
             open.merge(request, operation, (known, latest) -> isServed ? known : latest);
         }
+    }
+
+    /**
+     * Returns whether a node has refused an operation because another client was faster. A refusal alone does not show that: a node that has
+     * become read-only refuses, too. So the same request must have succeeded for some client, and the node must have performed a change.
+     */
+    private boolean hasLostRace(Operation operation) {
+        return operation.outcome() == Outcome.FAIL
+                && !Availability.isRead(operation)
+                && Availability.isServed(history, operation)
+                && possible.contains(request(operation))
+                && history.responder(operation)
+                        .filter(responder -> changing.contains(responder.node()))
+                        .isPresent();
+    }
+
+    private static String request(Operation operation) {
+        return operation.f() + " " + key(operation.argument());
     }
 
     private boolean isInTime(Operation operation) {
@@ -95,6 +137,7 @@ final class Recovery {
         return phases.healed()
                 .filter(_ -> all)
                 .map(begin -> Duration.ofNanos(phases.recovery().stream()
+                                .filter(this::isInTime)
                                 .flatMap(operation -> operation.completion().stream())
                                 .mapToLong(Completion::time)
                                 .max()

@@ -68,6 +68,17 @@ final class ServiceHistory {
         return this;
     }
 
+    /** The node of the client answers one operation on a key, 10 ms after its invocation. */
+    ServiceHistory answer(int client, double time, String f, String key, Outcome outcome) {
+        List<Object> value = List.of(key, 1L);
+        Optional<String> error = Optional.of("refused").filter(_ -> outcome != Outcome.OK);
+        add(time, index -> new Invocation(index, nanos(time), client, f, value));
+        return add(
+                time + 0.01,
+                index -> new Completion(index, nanos(time + 0.01), client, outcome, f, value, error),
+                Optional.of(new Responder("n" + (client % 3 + 1), OptionalLong.empty())));
+    }
+
     ServiceHistory nemesis(String fault, String nodes, double from, double until, String fact) {
         String f = fault.split(" ", 2)[0];
         Map<String, Object> facts = nodes.isEmpty() ? Map.of() : Map.of(nodes, fact);

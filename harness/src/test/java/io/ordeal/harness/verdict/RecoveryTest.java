@@ -1,0 +1,57 @@
+package io.ordeal.harness.verdict;
+
+import static io.ordeal.histories.op.Outcome.FAIL;
+import static io.ordeal.histories.op.Outcome.OK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Which answers count after the faults. The faults are healed at 15 s, and the limit is 30 s. */
+class RecoveryTest {
+
+    /** Clients 0 and 1 write r2 and r3. */
+    private static ServiceHistory twoAreServed() {
+        var history = new ServiceHistory().healed(15);
+        for (int client = 0; client < 3; client++) {
+            history.served(client, 0, 15.5);
+        }
+        for (int client = 0; client < 2; client++) {
+            history.answer(client, 16, "write", "r2", OK).answer(client, 17, "write", "r3", OK);
+        }
+        return history;
+    }
+
+    private static Finding recovery(ServiceHistory history) {
+        return history.judged(ServiceHistory.plan(15)).findings().stream()
+                .filter(finding -> finding.checker().equals("recovery"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void clientThatLosesARaceWasServed() {
+        var history = twoAreServed().answer(2, 16, "write", "r2", OK).answer(2, 17, "write", "r3", FAIL);
+        assertThat(recovery(history).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void nodeThatRefusesEveryChangeDoesNotServe() {
+        var history = twoAreServed().answer(2, 16, "write", "r2", FAIL);
+        assertThat(recovery(history).summary())
+                .isEqualTo("client 2 of n3 was not served within 30 s of healing (refused)");
+    }
+
+    @Test
+    void keyThatNoClientCanChangeIsNotServed() {
+        var history = twoAreServed().answer(2, 16, "write", "r2", OK).answer(2, 17, "write", "r4", FAIL);
+        assertThat(recovery(history).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void requestThatBeginsJustBeforeTheLimitIsServedByItsFirstAnswer() {
+        Finding first = recovery(twoAreServed().answer(2, 44.995, "write", "r2", OK));
+        assertThat(first.verdict()).isEqualTo(Verdict.VALID);
+        var waited = twoAreServed().answer(2, 16, "write", "r2", FAIL).answer(2, 44.995, "write", "r2", OK);
+        assertThat(recovery(waited).verdict()).isEqualTo(Verdict.INVALID);
+    }
+}
