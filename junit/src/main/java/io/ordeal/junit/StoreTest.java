@@ -1,5 +1,6 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.cluster.Kills;
 import io.ordeal.harness.cluster.OpenCluster;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
@@ -13,6 +14,7 @@ import io.ordeal.harness.runner.Runner;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.Schedule;
@@ -56,6 +58,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     private Registers.@Nullable Leads leads;
     private Registers.@Nullable Server server;
     private Optional<Long> seed = BuildEnvironment.seed();
+    private boolean powerFailures;
     private Duration timeout = Duration.ofSeconds(2);
     private Predicate<Exception> refusal = _ -> false;
 
@@ -81,6 +84,24 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     /** Chooses the faults, such as {@link FaultPackages#PARTITION}. Without this, there are all that these containers can have. */
     public T under(FaultPackage... packages) {
         faults = Optional.of(List.of(packages));
+        return self();
+    }
+
+    /**
+     * Lets kills lose what was not synced, even if there are no faults of disks. With {@link FaultPackages#DISK}, with a disk fault in the
+     * schedule, and where neither faults nor a schedule are named, they do so anyway.
+     */
+    public T powerFailures() {
+        powerFailures = true;
+        return self();
+    }
+
+    /**
+     * Lets kills be power failures that also undo the creation, rename or deletion of a file until its folder is synced, as POSIX allows.
+     * Without this, any sync makes them durable, as on ext4. Only simulated programs can have it.
+     */
+    public T strictNames() {
+        plan.strictNames(true);
         return self();
     }
 
@@ -175,8 +196,10 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             Duration patience = timeout.multipliedBy(3).dividedBy(4);
             var connections =
                     new BlockingClients<>(opening, this::server, calls("-" + number, refusal), timeline, patience);
-            boolean powerFailures = faults.orElse(List.of()).contains(FaultPackages.DISK);
-            var cluster = new ProcessTracker(ordeal.deployment.attach(timeline, powerFailures), connections);
+            var cluster = new ProcessTracker(
+                    ordeal.deployment.attach(
+                            timeline, powerFailures || namesDiskFaults() || (faults.isEmpty() && schedule.isEmpty())),
+                    connections);
             var ready = new ClientReadiness(observed(cluster), node -> opening.open(server(node)));
             return run(time, workload, ready, connections);
         });
@@ -200,6 +223,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     private TestPlan prepare(Duration time, Workload workload, Cluster cluster, BlockingClients<C> connections) {
         try {
             TestPlan complete = plan(time, workload, cluster);
+            Kills.set(complete, cluster);
             connections.openFirst(cluster.nodes(), FIRST_ANSWER);
             return complete;
         } catch (RuntimeException | Error e) {
@@ -209,7 +233,6 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     }
 
     private TestPlan plan(Duration time, Workload workload, Cluster cluster) {
-
         TestPlan drawn = plan.cluster(ordeal.deployment.kind())
                 .system(Ordeal.test().map(UserTest::toString).orElse("containers"))
                 .nodes(cluster.nodes().size())
@@ -218,6 +241,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                 .opTimeout(timeout)
                 .seed(seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000)))
                 .faults(schedule.isPresent() ? List.of() : possibleFaults(cluster))
+                .powerFailures(powerFailures || asksForPowerFailures(cluster))
                 .build();
         TestPlan complete = BuildEnvironment.schedule()
                 .or(() -> schedule.map(given -> repeated(given, time)))
@@ -227,6 +251,24 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             ProgramSimulation.current().leave(complete.schedule().text());
         }
         return complete;
+    }
+
+    /**
+     * Returns whether this test has faults of disks that its plan may lack: a schedule replaces those that {@link #under} names, the
+     * property {@code ordeal.schedule} replaces those of the schedule, and a single node has only kills and pauses by default.
+     */
+    private boolean asksForPowerFailures(Cluster cluster) {
+        if (faults.isEmpty() && schedule.isEmpty()) {
+            return !SupportedFaults.supported(List.of(FaultPackages.DISK), true, cluster::refusal, _ -> {})
+                    .isEmpty();
+        }
+        return schedule.isPresent() && namesDiskFaults();
+    }
+
+    private boolean namesDiskFaults() {
+        return faults.orElse(List.of()).contains(FaultPackages.DISK)
+                || schedule.orElse(Schedule.NONE).faults().stream()
+                        .anyMatch(timed -> timed.fault() instanceof Fault.FailDisks);
     }
 
     /**

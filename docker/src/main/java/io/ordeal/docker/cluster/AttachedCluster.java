@@ -3,15 +3,16 @@ package io.ordeal.docker.cluster;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
-import io.ordeal.docker.engine.Parallel;
 import io.ordeal.docker.fault.Injector;
 import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.node.ContainerNode;
+import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
@@ -154,12 +155,9 @@ public final class AttachedCluster implements Cluster {
         };
     }
 
-    /**
-     * Lets kills lose what was not synced, as a power failure does, where disks can fail. Otherwise a kill loses nothing that was
-     * written.
-     */
-    public void loseUnsyncedWrites() {
-        Parallel.each(nodes.values(), node -> node.disk().loseUnsynced());
+    @Override
+    public Optional<String> setKills(KillMode mode) {
+        return NodeDisk.setKills(nodes.values(), mode);
     }
 
     /** Returns why a fault cannot be injected here; the answer is the same for all nodes. */

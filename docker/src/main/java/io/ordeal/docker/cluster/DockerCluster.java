@@ -12,6 +12,7 @@ import io.ordeal.docker.image.ImageBuild;
 import io.ordeal.docker.image.OtherImages;
 import io.ordeal.docker.image.SidecarImage;
 import io.ordeal.docker.node.ContainerNode;
+import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.nemesis.cluster.HttpCluster;
@@ -20,6 +21,7 @@ import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
@@ -209,14 +211,9 @@ public final class DockerCluster implements HttpCluster {
         return fault instanceof Fault.Ambush ? AMBUSH_PREPARATION : Duration.ZERO;
     }
 
-    /**
-     * Lets kills lose what was not synced, as a power failure does, where disks can fail. The stores that Ordeal brings with it
-     * lose that anyway.
-     */
-    public void loseUnsyncedWrites() {
-        if (setup.system() instanceof OtherImage) {
-            Parallel.each(nodes.values(), node -> node.disk().loseUnsynced());
-        }
+    @Override
+    public Optional<String> setKills(KillMode mode) {
+        return NodeDisk.setKills(nodes.values(), mode);
     }
 
     /** Returns why this machine cannot inject a fault that the system supports; the answer is the same for all of its kind. */

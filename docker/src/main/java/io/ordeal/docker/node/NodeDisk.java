@@ -1,12 +1,16 @@
 package io.ordeal.docker.node;
 
 import io.ordeal.docker.engine.DockerProblem;
+import io.ordeal.docker.engine.Parallel;
 import io.ordeal.docker.engine.Shell;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.fault.DiskFault;
+import io.ordeal.nemesis.fault.KillMode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +38,7 @@ public final class NodeDisk {
     private final String place;
     private final Supplier<Optional<String>> problem;
     private volatile boolean losesUnsynced;
+    private volatile Optional<String> refusal = Optional.empty();
     private volatile boolean failing;
 
     /** How often a disk did not work as it should. */
@@ -77,7 +82,7 @@ public final class NodeDisk {
     }
 
     /**
-     * The disk of an image that others have made. Until {@link #loseUnsynced}, a kill leaves what was written.
+     * The disk of an image that others have made. Until {@link #setKills}, a kill leaves what was written.
      *
      * @param folder of its data, as the shell sees it
      */
@@ -98,14 +103,30 @@ public final class NodeDisk {
         return problem.map("disks cannot fail: "::concat);
     }
 
-    /** From now on a kill loses what was not synced, if disks can fail. That is seen only while the process runs. */
-    public void loseUnsynced() {
-        losesUnsynced = problem().isEmpty();
+    /**
+     * Sets what the kills of these nodes do from now on. Their processes have to run.
+     *
+     * @return why they cannot do that; empty if they do
+     */
+    public static Optional<String> setKills(Collection<ContainerNode> nodes, KillMode mode) {
+        if (mode == KillMode.STRICT_NAMES) {
+            return Optional.of("only the simulation of a Java program has them, containers do not");
+        }
+        var problems = new ConcurrentSkipListSet<String>();
+        Parallel.each(nodes, node -> {
+            NodeDisk disk = node.disk();
+            Optional<String> problem = mode.isPowerFailure() ? disk.problem() : Optional.empty();
+            problem.ifPresent(problems::add);
+            disk.losesUnsynced = mode.isPowerFailure();
+            disk.refusal = problem;
+        });
+        return problems.stream().findFirst();
     }
 
     /** Returns this disk with the faults of {@code earlier}, whose data it has. */
     public NodeDisk continuing(NodeDisk earlier) {
         losesUnsynced = earlier.losesUnsynced;
+        refusal = earlier.refusal;
         failing = earlier.failing;
         return this;
     }
@@ -130,7 +151,7 @@ public final class NodeDisk {
 
     /** Drops what was not synced, once the process is gone. Returns what that was; empty if it is not known. */
     Optional<Loss> dropUnsynced() {
-        if (!losesUnsynced || problem().isPresent()) {
+        if (!losesUnsynced || refusal.isPresent() || problem().isPresent()) {
             return Optional.empty();
         }
         Shell.Result dropped = run("lose");

@@ -18,6 +18,7 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.Impairment;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
@@ -204,7 +205,7 @@ class AttachedClusterIT {
                     .isEqualTo(List.of(1L, 0L, 1L, 1L));
             killAndStart(both);
             assertThat(List.of(ask(server, "size a"), ask(server, "size b"))).isEqualTo(List.of(1L, 1L));
-            both.loseUnsyncedWrites();
+            assertThat(both.setKills(KillMode.POWER_FAILURE)).isEmpty();
             assertThat(List.of(ask(server, "add d"), ask(server, "aio d"), ask(server, "add d")))
                     .isEqualTo(List.of(1L, 0L, 1L));
             killAndStart(both);
@@ -247,7 +248,7 @@ class AttachedClusterIT {
         var one = foreign.dynamic().start(1, preparation::apply);
         InetSocketAddress server = foreign.published(one.firstEntry().getValue());
         try (AttachedCluster alone = attach(preparation, one)) {
-            alone.loseUnsyncedWrites();
+            assertThat(alone.setKills(KillMode.POWER_FAILURE)).isEmpty();
             for (String file : List.of("a", "b", "c")) {
                 long synced = logUntilKilled(alone, server, file);
                 assertEffect(alone, new Fault.Start(Target.of(N1)));

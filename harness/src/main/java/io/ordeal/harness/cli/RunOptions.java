@@ -112,6 +112,18 @@ final class RunOptions {
                             + " (default yes)")
     private boolean availability = true;
 
+    @Option(
+            names = "--power-failures",
+            description = "Let kills lose what was not synced, even without disk faults (default only with them)")
+    private boolean powerFailures;
+
+    @Option(
+            names = "--strict-names",
+            description =
+                    "Let kills be power failures that also undo the creation, rename or deletion of a file until its folder is"
+                            + " synced; for simulated Java programs (default as on ext4: any sync is enough)")
+    private boolean strictNames;
+
     private Optional<Boolean> swarm = Optional.empty();
 
     @Option(
@@ -198,6 +210,8 @@ final class RunOptions {
                     .density(density)
                     .opTimeout(opTimeout)
                     .availability(availability)
+                    .powerFailures(powerFailures)
+                    .strictNames(strictNames)
                     .failFast(failFast);
             recoveryLimit.ifPresent(settings::recoveryLimit);
             return settings;

@@ -24,10 +24,8 @@ import io.ordeal.harness.workload.TemplateCalls;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.HttpCluster;
-import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
-import io.ordeal.nemesis.schedule.ScheduledFault;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.events.EventRecord;
 import java.io.IOException;
@@ -77,6 +75,7 @@ public final class Clusters {
      */
     public static void require(TestPlan plan) {
         SystemUnderTest system = system(plan);
+        Kills.require(plan);
         if (plan.cluster() == ClusterKind.SIM && !plan.system().equals(TestPlan.DEFAULT_SYSTEM)) {
             requireJava(plan);
         }
@@ -214,6 +213,7 @@ public final class Clusters {
     }
 
     private static OpenCluster simulated(TestPlan plan, ClusterOptions options, Optional<Traced> traced, Path nodes) {
+        Kills.require(plan);
         var cluster = SimulatedCluster.start(plan.nodes(), plan.seed(), plan.shortcuts(), traced);
         Supplier<List<String>> violations = options.checksInside() ? cluster::findings : List::of;
         return new OpenCluster(
@@ -252,9 +252,6 @@ public final class Clusters {
             try {
                 var setup = new DockerCluster.Setup(system(plan, options), plan.nodes(), nodes, plan.shortcuts());
                 var cluster = DockerCluster.start(engine, setup, new RealTimeline(), progress);
-                if (hasDiskFaults(plan)) {
-                    cluster.loseUnsyncedWrites();
-                }
                 return withClients(plan, cluster, cluster::clients, engine::close);
             } catch (RuntimeException e) {
                 engine.close();
@@ -263,14 +260,6 @@ public final class Clusters {
         } catch (DockerProblem e) {
             throw new ClusterException(e);
         }
-    }
-
-    /** Returns whether disks fail in a run. Then its kills are power failures, and lose what was not synced. */
-    public static boolean hasDiskFaults(TestPlan plan) {
-        return plan.faults().contains(FaultPackages.DISK.name())
-                || plan.schedule().faults().stream()
-                        .map(ScheduledFault::fault)
-                        .anyMatch(Fault.FailDisks.class::isInstance);
     }
 
     private static Function<Workload, ClientFactory> clients(TestPlan plan, HttpCluster cluster) {
@@ -286,6 +275,12 @@ public final class Clusters {
      */
     private static OpenCluster withClients(
             TestPlan plan, HttpCluster cluster, Function<NodeName, InetSocketAddress> addresses, Runnable afterClose) {
+        try {
+            Kills.set(plan, cluster);
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
         var connected = new ConnectedClients(plan, cluster, addresses, afterClose);
         if (plan.definition().isEmpty()) {
             return withEtcdApi(plan, cluster, afterClose);

@@ -7,4 +7,10 @@ public final class InvalidPlanException extends IllegalArgumentException {
     public InvalidPlanException(String message) {
         super(message);
     }
+
+    static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new InvalidPlanException(otherwise);
+        }
+    }
 }

@@ -92,9 +92,11 @@ public final class PlanJson {
         plan.putIfAbsent("density", plan.numberNode(1.0));
         plan.putIfAbsent("swarmFaults", plan.booleanNode(false));
         plan.putIfAbsent("availability", plan.booleanNode(true));
+        plan.putIfAbsent("powerFailures", plan.booleanNode(false));
+        plan.putIfAbsent("strictNames", plan.booleanNode(false));
         try {
             TestPlan read = JSON.treeToValue(plan, TestPlan.class);
-            read.check(read.schedule());
+            PlannedFaults.check(read, read.schedule());
             return read;
         } catch (JsonMappingException e) {
             throw new InvalidPlanException(problem(plan, e));

@@ -48,6 +48,12 @@ public final class TestCommandLine {
         option.accept("--recovery-limit", it -> Durations.write(it.recoveryLimit()));
         words.add(faults(plan));
         option.accept("--density", it -> number(it.density()));
+        if (plan.powerFailures()) {
+            words.add("--power-failures");
+        }
+        if (plan.strictNames()) {
+            words.add("--strict-names");
+        }
         if (!plan.availability()) {
             words.add("--no-availability");
         }

@@ -1,13 +1,14 @@
 package io.ordeal.harness.plan;
 
+import static io.ordeal.harness.plan.InvalidPlanException.require;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ordeal.nemesis.cluster.Shortcut;
-import io.ordeal.nemesis.fault.Durations;
-import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.Schedule;
-import io.ordeal.nemesis.schedule.ScheduledFault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,8 @@ import java.util.stream.IntStream;
  * @param availability whether clients must be served while a majority of nodes has no fault, and after all faults
  * @param failFast whether the run ends at the first certain violation
  * @param seed decides every random choice
+ * @param powerFailures whether kills are power failures even without faults of disks; see {@link #kills}
+ * @param strictNames whether kills are power failures that lose each change of a name until its folder is synced
  */
 public record TestPlan(
         String version,
@@ -65,7 +68,9 @@ public record TestPlan(
         Duration recoveryLimit,
         boolean availability,
         boolean failFast,
-        long seed) {
+        long seed,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean powerFailures,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean strictNames) {
 
     public static final String DEFAULT_SYSTEM = "ordeal";
     public static final String DEFAULT_WORKLOAD = "register";
@@ -80,17 +85,6 @@ public record TestPlan(
     private static final String MIXED = "mixed";
 
     private static final List<String> BUNDLED = List.of(DEFAULT_SYSTEM, "etcd", "etcd-v3");
-
-    /** Most stores replace a leader within this time. */
-    private static final Duration FAILOVER = Duration.ofSeconds(15);
-
-    private static final Duration LONGEST_FAULT = Duration.ofSeconds(45);
-
-    /**
-     * The faults of more packages than this are rarer in containers. Nodes take seconds to start there, and with the faults of all
-     * packages hardly any operation would succeed.
-     */
-    private static final double PACKAGES_IN_CONTAINERS = 3;
 
     /** Where a cluster runs. */
     public enum ClusterKind {
@@ -133,10 +127,57 @@ public record TestPlan(
         require(!recoveryLimit.isNegative(), "recovery limit must not be negative");
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new InvalidPlanException(otherwise);
-        }
+    /** A plan whose kills are power failures only if it has faults of disks. */
+    public TestPlan(
+            String version,
+            String commit,
+            String image,
+            ClusterKind cluster,
+            String system,
+            String definition,
+            int nodes,
+            String workload,
+            Reads reads,
+            List<Shortcut> shortcuts,
+            int keys,
+            List<String> faults,
+            boolean swarmFaults,
+            double density,
+            Schedule schedule,
+            Duration timeLimit,
+            double rate,
+            int concurrency,
+            Duration opTimeout,
+            Duration recoveryLimit,
+            boolean availability,
+            boolean failFast,
+            long seed) {
+        this(
+                version,
+                commit,
+                image,
+                cluster,
+                system,
+                definition,
+                nodes,
+                workload,
+                reads,
+                shortcuts,
+                keys,
+                faults,
+                swarmFaults,
+                density,
+                schedule,
+                timeLimit,
+                rate,
+                concurrency,
+                opTimeout,
+                recoveryLimit,
+                availability,
+                failFast,
+                seed,
+                false,
+                false);
     }
 
     /** Returns the name of the folder in a store that has the runs of this workload; mixtures share one. */
@@ -172,7 +213,7 @@ public record TestPlan(
 
     /** Returns whether the schedule is the one that these fault packages give with the density and the seed of this plan. */
     public boolean isDrawnFrom(List<FaultPackage> packages) {
-        return schedule.equals(draw(cluster, system, packages, timeLimit, density, seed));
+        return schedule.equals(PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed));
     }
 
     /** Returns whether Ordeal brings this system with it, and knows how long it takes to elect a leader. */
@@ -180,15 +221,9 @@ public record TestPlan(
         return BUNDLED.contains(system);
     }
 
-    private static Schedule draw(
-            ClusterKind cluster, String system, List<FaultPackage> packages, Duration run, double density, long seed) {
-        double usual = cluster == ClusterKind.DOCKER ? Math.min(1, PACKAGES_IN_CONTAINERS / packages.size()) : 1;
-        Duration last = run.dividedBy(3).compareTo(LONGEST_FAULT) < 0 ? run.dividedBy(3) : LONGEST_FAULT;
-        if (isBundled(system) || density == 0 || last.compareTo(FAILOVER) < 0) {
-            return Schedule.draw(packages, run, density * usual, seed);
-        }
-        Duration from = run.minus(last);
-        return Schedule.draw(packages, from, density * usual, seed).withLasting(from, run.minusSeconds(1));
+    /** Returns what kills do: they are power failures on request, with faults of disks, and for Ordeal's own server. */
+    public KillMode kills() {
+        return PlannedFaults.kills(this);
     }
 
     /** Returns this plan as this harness runs it, on nodes of this image. */
@@ -211,35 +246,12 @@ public record TestPlan(
     }
 
     /**
-     * Returns this plan with another schedule, whose fault packages must then take effect.
+     * Returns this plan with another schedule, whose fault packages must then take effect. Power failures remain power failures.
      *
      * @throws InvalidPlanException if a fault comes after the end of the run, or names a node that cannot exist
      */
     public TestPlan with(Schedule other) {
-        check(other);
-        List<String> packages = other.faults().stream()
-                .map(ScheduledFault::fault)
-                .filter(fault -> !fault.isHeal())
-                .map(Fault::packageName)
-                .distinct()
-                .toList();
-        return toBuilder().schedule(packages, other).build();
-    }
-
-    /** @throws InvalidPlanException if a fault comes after the end of the run, or names a node that cannot exist */
-    void check(Schedule other) {
-        List<NodeName> known = members();
-        boolean membersChange = other.heals().contains(new Fault.RestoreMembers());
-        for (ScheduledFault timed : other.faults()) {
-            require(
-                    membersChange || known.containsAll(timed.fault().namedNodes()),
-                    "'%s' names a node that is not among %s"
-                            .formatted(timed.fault().text(), known));
-            require(
-                    timed.at().compareTo(timeLimit) < 0,
-                    "'%s' at %s would come after the end of the run at %s"
-                            .formatted(timed.fault().text(), Durations.write(timed.at()), Durations.write(timeLimit)));
-        }
+        return PlannedFaults.replaced(this, other);
     }
 
     /** Builds plans. Unless a schedule is given, one is drawn from the fault packages, the time limit and the seed. */
@@ -272,6 +284,8 @@ public record TestPlan(
         private boolean availability = true;
         private boolean failFast = true;
         private long seed;
+        private boolean powerFailures;
+        private boolean strictNames;
 
         private Builder() {}
 
@@ -299,6 +313,8 @@ public record TestPlan(
             availability = plan.availability;
             failFast = plan.failFast;
             seed = plan.seed;
+            powerFailures = plan.powerFailures;
+            strictNames = plan.strictNames;
         }
 
         public Builder cluster(ClusterKind where) {
@@ -433,6 +449,18 @@ public record TestPlan(
             return this;
         }
 
+        /** Makes kills power failures even without faults of disks. */
+        public Builder powerFailures(boolean always) {
+            powerFailures = always;
+            return this;
+        }
+
+        /** Makes kills power failures that lose each change of a name until its folder is synced. */
+        public Builder strictNames(boolean strict) {
+            strictNames = strict;
+            return this;
+        }
+
         /** @throws InvalidPlanException if a value is out of range */
         public TestPlan build() {
             return new TestPlan(
@@ -451,7 +479,9 @@ public record TestPlan(
                             () -> packages.stream().map(FaultPackage::name).toList()),
                     swarmFaults,
                     density,
-                    faults.isPresent() ? schedule : draw(cluster, system, packages, timeLimit, density, seed),
+                    faults.isPresent()
+                            ? schedule
+                            : PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed),
                     timeLimit,
                     rate,
                     concurrency,
@@ -459,7 +489,9 @@ public record TestPlan(
                     recoveryLimit.orElse(cluster == ClusterKind.SIM ? SIMULATED_RECOVERY_LIMIT : RECOVERY_LIMIT),
                     availability,
                     failFast,
-                    seed);
+                    seed,
+                    powerFailures,
+                    strictNames);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.ordeal.nemesis.cluster;
 
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
@@ -25,6 +26,17 @@ public interface Cluster extends AutoCloseable {
 
     /** Returns the reason why this cluster cannot inject {@code fault}, naming what is missing; empty if it can. */
     Optional<String> refusal(Fault fault);
+
+    /**
+     * Sets what kills do from now on. It is called before the first operation of a run.
+     *
+     * @return why they cannot do that; empty if they do
+     */
+    default Optional<String> setKills(KillMode mode) {
+        return mode == KillMode.STRICT_NAMES
+                ? Optional.of("the disks of this cluster do not have them")
+                : Optional.empty();
+    }
 
     /** Returns how long a fault needs until it is ready for what it waits for. It is injected earlier by that. */
     default Duration preparation(Fault fault) {

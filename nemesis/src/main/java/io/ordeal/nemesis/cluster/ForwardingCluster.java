@@ -2,6 +2,7 @@ package io.ordeal.nemesis.cluster;
 
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.List;
@@ -32,6 +33,11 @@ public interface ForwardingCluster extends Cluster {
     @Override
     default Optional<String> refusal(Fault fault) {
         return inner().refusal(fault);
+    }
+
+    @Override
+    default Optional<String> setKills(KillMode mode) {
+        return inner().setKills(mode);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ordeal.nemesis.fault;
 
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -19,6 +20,10 @@ public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedM
     private static final String STARTED = "started";
     private static final String FAILURE = "failure";
     private static final String LOST = "lost";
+    private static final String UNSYNCED = "unsynced";
+    private static final String LOSSES = "losses";
+    private static final String UNSEEN = "unseen";
+    private static final String KEPT = "kept";
     private static final String VERSION = "version";
     private static final String WALL = "wall";
     private static final String RATE = "rate";
@@ -44,6 +49,23 @@ public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedM
     /** Adds how much is gone of what it had written and not synced. */
     public NodeEffect withLoss(long bytes) {
         return with(LOST, bytes);
+    }
+
+    /** Adds that a kill was a power failure, and appends to the text what it lost. */
+    public NodeEffect withPowerFailure(PowerFailure failure) {
+        NodeEffect effect = new NodeEffect(node, tookEffect, text + "; " + failure.text(), facts)
+                .withLoss(failure.lostBytes())
+                .with(UNSYNCED, failure.unsyncedBytes());
+        if (!failure.losses().isEmpty()) {
+            effect = effect.with(
+                    LOSSES, failure.losses().stream().map(DiskLoss::facts).toList());
+        }
+        return failure.unseen().isEmpty() ? effect : effect.with(UNSEEN, failure.unseen());
+    }
+
+    /** Adds why a kill that should have been a power failure has lost nothing. */
+    public NodeEffect withoutPowerFailure(String why) {
+        return with(KEPT, why);
     }
 
     /** Adds the image of the version that it has now. */
@@ -79,7 +101,24 @@ public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedM
 
     /** Whether something is gone that it had written and not synced. */
     public boolean hasLostData() {
-        return number(LOST) > 0;
+        return number(LOST) > 0 || facts.containsKey(LOSSES);
+    }
+
+    /** Returns what a kill did to the disk, if it was a power failure. Older histories say that only if something was lost. */
+    public Optional<PowerFailure> powerFailure() {
+        if (!facts.containsKey(UNSYNCED) && !hasLostData()) {
+            return Optional.empty();
+        }
+        List<String> unseen = facts.get(UNSEEN) instanceof List<?> files
+                ? files.stream().map(String::valueOf).toList()
+                : List.of();
+        long unsynced = Math.max(number(UNSYNCED), number(LOST));
+        return Optional.of(new PowerFailure(unsynced, number(LOST), DiskLoss.read(facts.get(LOSSES)), unseen));
+    }
+
+    /** Returns why a kill that should have been a power failure has lost nothing. */
+    public Optional<String> whyNoPowerFailure() {
+        return Optional.ofNullable(facts.get(KEPT)).map(Object::toString);
     }
 
     /** Returns the error of its clock, if it was measured. */
