@@ -108,6 +108,15 @@ static int64_t skewed_time(const struct skew *skew, clockid_t clock, int64_t now
                                            : mono_at(skew, now);
 }
 
+static struct reading skewed_reading(const struct skew *skew, uint64_t version, clockid_t clock, int64_t now) {
+    struct reading reading = {skewed_time(skew, clock, now), skew->percent, version};
+    if (is_wall(clock) && skew->strobe_period > 0) {
+        reading.step = is_strobed(skew, now) ? -skew->strobe_by : skew->strobe_by;
+        reading.until_step = skew->strobe_period - (now - skew->strobe_since) % skew->strobe_period;
+    }
+    return reading;
+}
+
 struct reading reading_of(clockid_t clock) {
     for (int attempt = 1;; attempt++) {
         uint64_t version = atomic_load(&page->version);
@@ -115,8 +124,7 @@ struct reading reading_of(clockid_t clock) {
         int64_t now = true_time(version == 0 ? clock : CLOCK_MONOTONIC);
         atomic_thread_fence(memory_order_seq_cst);
         if (version % 2 == 0 && version == atomic_load(&page->version)) {
-            return version == 0 ? (struct reading){now, 100, version}
-                                : (struct reading){skewed_time(&skew, clock, now), skew.percent, version};
+            return version == 0 ? (struct reading){now, 100, version} : skewed_reading(&skew, version, clock, now);
         }
         if (attempt % 64 == 0) {
             sched_yield();

@@ -9,9 +9,9 @@
 #include <string.h>
 #include <threads.h>
 
-#define SLICE (20 * 1000000LL)
-// Until the clocks are skewed for the first time, processors are spared.
-#define UNTOUCHED_SLICE SECOND
+// The longest slice, and so the most by which a wait ends late when a new skew brings its end forward. It is the same with and without
+// a skew: short slices let a program with many waiting threads overload its host.
+#define SLICE SECOND
 #define KERNEL_SIGNALS (_NSIG / 8)
 // Headers may be older than the kernel.
 #ifndef FUTEX_LOCK_PI2
@@ -42,8 +42,12 @@ int64_t slice_until(clockid_t clock, int64_t deadline) {
     struct reading now = reading_of(clock);
     adjust_timers(now.version);
     int64_t left = until(now, deadline);
-    int64_t most = now.version == 0 ? UNTOUCHED_SLICE : SLICE;
-    return left < most ? left : most;
+    if (now.step > 0) { // a strobe may put the clock past the deadline sooner
+        int64_t stepped = until((struct reading){now.nanos + now.step, now.percent}, deadline);
+        int64_t soonest = stepped > now.until_step ? stepped : now.until_step;
+        left = soonest < left ? soonest : left;
+    }
+    return left < SLICE ? left : SLICE;
 }
 
 bool follows(clockid_t clock, const struct timespec *time) {

@@ -47,12 +47,12 @@ static inline int64_t steady_wall_at(const struct skew *skew, int64_t now) {
     return skew->wall + (now - skew->since) * skew->percent / 100;
 }
 
+static inline bool is_strobed(const struct skew *skew, int64_t now) {
+    return skew->strobe_period > 0 && (now - skew->strobe_since) / skew->strobe_period % 2 == 0;
+}
+
 static inline int64_t wall_at(const struct skew *skew, int64_t now) {
-    int64_t wall = steady_wall_at(skew, now);
-    if (skew->strobe_period > 0 && (now - skew->strobe_since) / skew->strobe_period % 2 == 0) {
-        wall += skew->strobe_by;
-    }
-    return wall;
+    return steady_wall_at(skew, now) + (is_strobed(skew, now) ? skew->strobe_by : 0);
 }
 
 static inline int64_t nanos(const struct timespec *time) {

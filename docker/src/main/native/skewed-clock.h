@@ -55,7 +55,9 @@ FUNCTIONS(DECLARE)
 struct reading {
     int64_t nanos;
     int64_t percent;
-    uint64_t version; // of the skew
+    uint64_t version;   // of the skew
+    int64_t step;       // by how much a strobe moves the clock next; 0 without one
+    int64_t until_step; // true time until then
 };
 
 // Finds the functions above. Called by each function that may run before this library is initialized.

@@ -76,8 +76,8 @@ public final class NodeClock {
     }
 
     /**
-     * Skews the clocks for every thread of the process, at once; pending waits follow within some 20 ms. Returns why that
-     * failed, or empty if it worked.
+     * Skews the clocks for every thread of the process, at once; a pending wait never ends early, and at most a second
+     * late. Returns why that failed, or empty if it worked.
      */
     public Optional<String> set(ClockSkew skew) {
         skewed = true;

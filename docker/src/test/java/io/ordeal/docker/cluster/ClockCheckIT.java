@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Breaks the clock library by hand, and sees that {@code clock-check.c} or {@code late-waits.c} notices. */
+/**
+ * Tests the clock library with C programs. Breaks it by hand, and sees that {@code clock-check.c} or {@code late-waits.c} notices;
+ * and counts how often it wakes threads.
+ */
 @NeedsEngine
 class ClockCheckIT {
 
@@ -42,13 +45,27 @@ class ClockCheckIT {
             COPY --from=broken /broken/functions /
             """;
 
+    /** The build fails if {@code waiting-threads.c} does. The library works only in a program of this name. */
+    private static final String WAITING = """
+            FROM native
+            COPY waiting-threads.c /
+            RUN gcc -pthread -o /clock-check /waiting-threads.c -lrt && /opt/ordeal/clock-control /page make \\
+                && ORDEAL_CLOCK=/page LD_PRELOAD=/opt/ordeal/clock-shim.so /clock-check /opt/ordeal/clock-control
+            """;
+
     @Test
     void eachFunctionThatIsLeftOutIsNamed() {
+        assertBuilds("ordeal/test-broken-clock", DOCKERFILE, "late-waits.c");
+    }
+
+    @Test
+    void waitingThreadsWakeUpOnceASecondBeforeDuringAndAfterFaults() {
+        assertBuilds("ordeal/test-waiting-threads", WAITING, "waiting-threads.c");
+    }
+
+    private static void assertBuilds(String name, String dockerfile, String program) {
         try (Engine engine = Engine.connect()) {
-            var image = new Image(
-                    "ordeal/test-broken-clock",
-                    DOCKERFILE,
-                    new TreeMap<>(Map.of("late-waits.c", ForeignContainers.source("late-waits.c"))));
+            var image = new Image(name, dockerfile, new TreeMap<>(Map.of(program, ForeignContainers.source(program))));
             assertThatCode(() -> ImageBuild.of(image).provide(engine, System.out::println))
                     .doesNotThrowAnyException();
         }

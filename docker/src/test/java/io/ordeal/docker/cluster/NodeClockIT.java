@@ -224,7 +224,7 @@ class NodeClockIT {
         for (Map.Entry<Wait, CompletableFuture<Long>> wait : longOnes.entrySet()) {
             assertThat(wait.getValue().get())
                     .as("%s, hurried after %s ms", wait.getKey(), hurried)
-                    .isBetween(2_000L, hurried + 1_200);
+                    .isBetween(2_000L, hurried + 1_200 + TRANSIT);
         }
     }
 
