@@ -140,7 +140,10 @@ public final class MembershipNemesis {
         return true;
     }
 
-    /** Repeats the request until the cluster has a member with this URL. Returns the members then. */
+    /**
+     * Repeats the request until the cluster has a member with this URL. Returns the members then. A cluster refuses it while it has
+     * too many members that never started, and a client may add one at any time: so these are removed before each new attempt.
+     */
     private Optional<MemberList> requestMember(String peerUrl, long end) {
         Optional<MemberList> members = members(end);
         while (members.isPresent() && members.get().idAt(peerUrl).isEmpty()) {
@@ -149,6 +152,7 @@ public final class MembershipNemesis {
             }
             request("POST", "/v2/members", "{\"peerURLs\":[\"" + peerUrl + "\"]}");
             members = members(end);
+            members.filter(now -> now.idAt(peerUrl).isEmpty()).ifPresent(now -> removeLost(now, end));
         }
         return members;
     }

@@ -32,6 +32,15 @@ class MembershipNemesisTest {
     }
 
     @Test
+    void memberThatAClientAddsMeanwhileIsRemoved() {
+        nemesis.change(new Fault.Shrink(Target.of(new NodeName("n1"))));
+        hosts.addedLate = true;
+        assertThat(nemesis.change(new Fault.RestoreMembers()).facts())
+                .containsEntry("after", "n2 n3 n4")
+                .doesNotContainKey(MembershipNemesis.UNRESTORED);
+    }
+
+    @Test
     void restoringEndsWithTheFirstStepThatTakesTooLong() {
         nemesis.change(new Fault.Shrink(Target.of(new NodeName("n1"), new NodeName("n2"))));
         hosts.refusing = true;
@@ -76,6 +85,10 @@ class MembershipNemesisTest {
         private int created = 3;
         private boolean refusing;
         private boolean ill;
+
+        /** Whether a member that never starts is added just before the next one. */
+        private boolean addedLate;
+
         private boolean cutOff;
         private long nanos;
 
@@ -101,7 +114,11 @@ class MembershipNemesisTest {
             if (cutOff && target.equals("/health")) {
                 return Optional.of(new Response(503, ""));
             }
-            if (!method.equals("GET") && refusing) {
+            if (method.equals("POST") && addedLate) {
+                addedLate = false;
+                members.add(name(99));
+            }
+            if ((!method.equals("GET") && refusing) || (method.equals("POST") && members.contains(name(99)))) {
                 return Optional.of(new Response(500, ""));
             }
             switch (method) {
