@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.function.LongFunction;
 
 /** Prints how a series of runs gets on, and what came of it. */
@@ -23,6 +24,7 @@ final class SeriesProgress {
     private final Limits limits;
     private final RunConsole console;
     private final long began = System.nanoTime();
+    private volatile boolean failed;
 
     private SeriesProgress(Limits limits, RunConsole console) {
         this.limits = limits;
@@ -33,8 +35,13 @@ final class SeriesProgress {
      * When a series ends, whichever comes first.
      *
      * @param runs {@link #UNLIMITED} if only the time counts
+     * @param untilFailure whether no more runs begin once one is invalid or broken
      */
-    record Limits(long runs, Optional<Duration> time) {
+    record Limits(long runs, Optional<Duration> time, boolean untilFailure) {
+
+        Limits(long runs, Optional<Duration> time) {
+            this(runs, time, false);
+        }
 
         static final long UNLIMITED = Long.MAX_VALUE;
 
@@ -67,7 +74,12 @@ final class SeriesProgress {
     static SeriesResults run(String what, LongFunction<TestPlan> plans, Limits limits, Path store, RunConsole console) {
         RunSeries.require(plans.apply(0));
         var progress = new SeriesProgress(limits, console);
-        var series = new RunSeries(plans, limits.runs(), store, progress::onRunEnd);
+        var series = new RunSeries(
+                plans,
+                progress.numbers(),
+                RunSeries.parallelism(plans.apply(0), limits.runs()),
+                store,
+                progress::onRunEnd);
         console.title(title(what, plans, limits, series.parallelism()));
         try {
             series.perform(
@@ -80,6 +92,23 @@ final class SeriesProgress {
         return series.results();
     }
 
+    /** Runs that have begun go on after a failure, so that no lower seed is left out. */
+    private PrimitiveIterator.OfLong numbers() {
+        return new PrimitiveIterator.OfLong() {
+            private long next;
+
+            @Override
+            public boolean hasNext() {
+                return next < limits.runs() && !(failed && limits.untilFailure());
+            }
+
+            @Override
+            public long nextLong() {
+                return next++;
+            }
+        };
+    }
+
     private static String title(String what, LongFunction<TestPlan> plans, Limits limits, int parallelism) {
         TestPlan first = plans.apply(0);
         String runs = limits.runs() == Limits.UNLIMITED ? "" : String.format(Locale.ROOT, "%,d ", limits.runs());
@@ -90,6 +119,9 @@ final class SeriesProgress {
     /** Only runs that are not valid are kept. */
     private synchronized Kept onRunEnd(SeriesResults results, EndedRun run) {
         console.ended(run);
+        if (run.outcome() == Outcome.INVALID || run.outcome() == Outcome.BROKEN) {
+            failed = true;
+        }
         if (run.outcome() != Outcome.VALID) {
             console.terminal().clear();
             console.out().println(text(run));

@@ -130,7 +130,7 @@ final class TestCommand extends Subcommand {
             converter = CountConverter.class,
             description =
                     "Number of runs, each with the next seed; simulated runs go in parallel (default 1, or no limit"
-                            + " with --stop-after)")
+                            + " with --stop-after or --until-failure)")
     private Optional<Long> runs = Optional.empty();
 
     @Option(
@@ -140,6 +140,12 @@ final class TestCommand extends Subcommand {
             description =
                     "Time after which all runs end, such as 8h; the exit code is that of what was found until then")
     private Optional<Duration> stopAfter = Optional.empty();
+
+    @Option(
+            names = "--until-failure",
+            description =
+                    "End a series at its first run that is invalid or broken; without --runs, go on until there is one")
+    private boolean untilFailure;
 
     @Mixin
     private StoreOption store = new StoreOption();
@@ -166,7 +172,9 @@ final class TestCommand extends Subcommand {
             return given.map(drawn::with).orElse(drawn);
         };
         var limits = new SeriesProgress.Limits(
-                runs.orElse(stopAfter.isPresent() ? SeriesProgress.Limits.UNLIMITED : 1), stopAfter);
+                runs.orElse(stopAfter.isPresent() || untilFailure ? SeriesProgress.Limits.UNLIMITED : 1),
+                stopAfter,
+                untilFailure);
         TestPlan plan = plans.apply(0);
         try (var console = RunConsole.open(out(), Terminal.standard(err()), notes)) {
             if (limits.isSingleRun()) {

@@ -100,6 +100,19 @@ class SeriesTest {
     }
 
     @Test
+    void seriesEndsAtItsFirstFailureIfAskedTo() {
+        var ended = test("--until-failure", "--runs", "1000", "--seed", "7", "--time-limit", "20", "--reads", "local");
+        assertThat(ended.code()).as("%s", ended).isEqualTo(1);
+        assertThat(ended.out()).contains("seed 7  INVALID").doesNotContain("1,000 of 1,000 runs");
+    }
+
+    @Test
+    void seriesGoesOnUntilThereIsAFailure() {
+        var ended = test("--until-failure", "--runs", "4", "--seed", "3", "--time-limit", "1", "--faults", "none");
+        assertThat(ended.out()).contains("VALID   4 of 4 runs");
+    }
+
+    @Test
     void seriesIsVacuousIfNoRunShowsAnEffect() throws IOException {
         var ended = series(2, run -> run == 0 ? Plans.plan(1) : idle(2));
         assertThat(ended.code()).as("%s", ended).isEqualTo(3);
