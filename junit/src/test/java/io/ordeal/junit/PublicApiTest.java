@@ -22,16 +22,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Programs compiled against released versions of the libraries go on compiling and running: {@code public-api.txt} lists the
- * public types and members of commits 6fda396 and 0f30884e, and all of them still exist with the same signature.
+ * public types and members of commits 6fda396, 0f30884e and ecc5e409, and all of them still exist with the same signature.
  *
  * <p>What is new may be added, except where it breaks user code: a method that implementations of an interface would
  * have to add, and a case that an exhaustive {@code switch} would have to add. Only anomalies and consistency models may become
  * more, as research names new ones.
+ *
+ * <p>The list also has the types of other packages that these signatures or the manual use. Their members stay, but they may get
+ * more cases and components.
  */
 class PublicApiTest {
 
@@ -45,12 +50,18 @@ class PublicApiTest {
                     "histories.checker",
                     "histories.format",
                     "histories.model",
+                    "histories.object",
                     "histories.op",
+                    "histories.record",
                     "histories.txn"),
             Runner.class,
             List.of("harness.runner"),
             Ordeal.class,
             List.of("junit"));
+    private static final List<String> IN_THE_MANUAL = List.of("jvm.Program", "nemesis.schedule.FaultPackages");
+    private static final Pattern TYPE =
+            Pattern.compile("\\b(harness|histories|nemesis|jvm|docker)\\.[a-z.]*[A-Z][\\w$]*");
+    private static final Pattern CLOSED_LIST = Pattern.compile("(permits|components|constants) .*");
     private static final List<Class<?>> GROWING = List.of(Anomaly.class, ConsistencyModel.class);
     private static final String ROOT = "io.ordeal.";
     private static final List<String> OF_EVERY_OBJECT = List.of("equals", "hashCode", "toString");
@@ -94,13 +105,32 @@ class PublicApiTest {
                 }
             }
         }
+        var used = new TreeSet<>(IN_THE_MANUAL);
+        names.forEach(name -> used.addAll(typesIn(name)));
+        // What a builder or a result of these returns is needed as well.
+        List.copyOf(used)
+                .forEach(name -> typesIn(name).stream()
+                        .filter(type -> type.startsWith(name + "$"))
+                        .forEach(used::add));
+        used.removeAll(names);
+        names.addAll(used);
         for (String name : names) {
             SortedSet<String> signatures = signatures(name);
+            signatures.removeIf(
+                    each -> used.contains(name) && CLOSED_LIST.matcher(each).matches());
             if (!signatures.isEmpty()) {
                 IO.println(name);
                 signatures.forEach(signature -> IO.println(INDENT + signature));
             }
         }
+    }
+
+    /** Returns the types of this project that the signatures of a type name. */
+    private static List<String> typesIn(String name) {
+        return signatures(name).stream()
+                .flatMap(signature -> TYPE.matcher(signature).results())
+                .map(MatchResult::group)
+                .toList();
     }
 
     /** Returns what user code can rely on in a type; nothing if the type is missing or not public. */

@@ -22,12 +22,11 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** The flags of released commits, with values that they accepted, and their defaults. */
 class ReleasedFlagsTest {
 
-    /** Made by {@link #main} of commit 0f30884e. */
-    private static final Path COMMANDS = Path.of("src/test/resources/released/0f30884e/commands.txt");
-
-    @Test
-    void everyOptionOfEveryCommandIsThere() throws IOException {
-        var missing = new TreeSet<>(Files.readAllLines(COMMANDS));
+    /** The lists were made by {@link #main} of each commit. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0f30884e", "ecc5e409"})
+    void everyOptionOfEveryCommandIsThere(String commit) throws IOException {
+        var missing = new TreeSet<>(Files.readAllLines(Path.of("src/test/resources/released", commit, "commands.txt")));
         missing.removeAll(described());
         assertThat(missing).isEmpty();
     }
