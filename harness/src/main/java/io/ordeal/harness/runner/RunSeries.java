@@ -181,7 +181,7 @@ public final class RunSeries {
                 execution.files().attempt(() -> folder.becomeLatest(store));
             }
             execution.files().requireStored();
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError e) {
             if (!reported && ended(EndedRun.broken(number, execution, e, since(began))) == Kept.NOTHING) {
                 folder.remove();
             } else {

@@ -2,6 +2,7 @@ package io.ordeal.harness.sim;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.harness.watchdog.EndlessStep;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.ClockSkew;
@@ -124,7 +125,7 @@ final class SimFaults {
             node.start();
             return Optional.empty();
         } catch (IOException e) {
-            if (!disks.hasFault(node)) {
+            if (!disks.hasFault(node) || e.getCause() instanceof EndlessStep) {
                 invariants.report(node.name() + " refuses to start: " + e.getMessage());
             }
             return Optional.of(String.valueOf(e.getMessage()));

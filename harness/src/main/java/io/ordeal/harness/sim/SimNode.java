@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** A simulated host: its disk, its clocks, and the server process on it, which may run, be paused or be down. */
 final class SimNode {
 
+    /** A process that sets more timers without a delay at one moment never lets time pass. */
+    private static final int IMMEDIATE_TIMERS = 50_000;
+
     private final NodeName name;
     private final NodeSettings settings;
     private final Timeline timeline;
@@ -176,7 +179,7 @@ final class SimNode {
         return process != null && process.paused;
     }
 
-    /** @throws IOException if the server refuses to start with the data on its disk */
+    /** @throws IOException if the server refuses to start with the data on its disk, or fails while it starts */
     void start() throws IOException {
         starts++;
         runningSince = timeline.nanos();
@@ -195,8 +198,11 @@ final class SimNode {
         } catch (IOException e) {
             process = null;
             throw e;
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            exit();
+            throw new IOException(ServerFailure.reason(e), e);
         }
-        fresh.settle();
+        fresh.run(false, _ -> {});
     }
 
     /** Ends the process as a power failure does: writes that were not synced may be lost, and connections break. */
@@ -303,6 +309,8 @@ final class SimNode {
         private final ArrayDeque<Frozen> frozen = new ArrayDeque<>();
         private @Nullable RaftState stepped;
         private boolean paused;
+        private long lastImmediateTimer;
+        private int immediateTimers;
 
         ServerProcess() {
             this.node = new Node(
@@ -332,7 +340,7 @@ final class SimNode {
             try {
                 event.accept(node);
                 settle();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError | AssertionError e) {
                 node.stop();
                 failed(e);
             }
@@ -389,7 +397,7 @@ final class SimNode {
         /** Reports a failure of the server, unless a disk fault explains it. */
         private void failed(Throwable cause) {
             if (!(cause instanceof SimDiskHealth.Failure)) {
-                listener.failed(name + " stopped by itself: " + cause);
+                listener.failed(ServerFailure.whileRunning(name, cause));
             }
         }
 
@@ -405,9 +413,20 @@ final class SimNode {
 
         @Override
         public Timer after(Duration delay, Runnable action) {
+            if (delay.isZero()) {
+                countImmediateTimer();
+            }
             var timer = new PausableTimer();
             clock.after(delay, () -> run(false, _ -> timer.fire(action)));
             return timer;
+        }
+
+        private void countImmediateTimer() {
+            immediateTimers = timeline.nanos() == lastImmediateTimer ? immediateTimers + 1 : 0;
+            lastImmediateTimer = timeline.nanos();
+            if (immediateTimers >= IMMEDIATE_TIMERS) {
+                throw new IllegalStateException("it sets timer after timer without a delay, and lets no time pass");
+            }
         }
     }
 

@@ -88,11 +88,12 @@ public final class SimulatedCluster implements HttpCluster {
      */
     public record Traced(NodeName node, Duration until, Consumer<String> lines) {}
 
-    private SimulatedCluster(int size, SplittableRandom random, List<Shortcut> shortcuts, Optional<Traced> traced) {
+    private SimulatedCluster(
+            Timeline timeline, int size, SplittableRandom random, List<Shortcut> shortcuts, Optional<Traced> traced) {
         this.shortcuts = shortcuts;
         this.traced = traced;
         this.settings = SimSettings.draw(random.split());
-        this.timeline = new VirtualTimeline();
+        this.timeline = timeline;
         this.network = new SimNetwork(timeline, settings, random.split());
         this.progress = new ProgressInvariant(network, hosts, settings);
         this.transport = new SimTransport(timeline, network, hosts, durability, invariants);
@@ -232,12 +233,18 @@ public final class SimulatedCluster implements HttpCluster {
     }
 
     public static SimulatedCluster start(int size, long seed, List<Shortcut> shortcuts) {
-        return start(size, seed, shortcuts, Optional.empty());
+        return start(new VirtualTimeline(), size, seed, shortcuts, Optional.empty());
     }
 
     /** Starts a cluster of which one node is followed, which does not change what it does. */
     public static SimulatedCluster start(int size, long seed, List<Shortcut> shortcuts, Optional<Traced> traced) {
-        var cluster = new SimulatedCluster(size, new SplittableRandom(seed), shortcuts, traced);
+        return start(new VirtualTimeline(), size, seed, shortcuts, traced);
+    }
+
+    /** Starts a cluster on a new timeline that the caller can watch. */
+    public static SimulatedCluster start(
+            VirtualTimeline timeline, int size, long seed, List<Shortcut> shortcuts, Optional<Traced> traced) {
+        var cluster = new SimulatedCluster(timeline, size, new SplittableRandom(seed), shortcuts, traced);
         for (SimNode node : cluster.hosts.all()) {
             cluster.faults.start(node).ifPresent(why -> {
                 throw new IllegalStateException(why);

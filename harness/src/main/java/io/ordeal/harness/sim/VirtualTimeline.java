@@ -23,6 +23,7 @@ public final class VirtualTimeline implements Timeline {
     private int size;
     private long nanos;
     private long scheduled;
+    private volatile long steps;
 
     @Override
     public long nanos() {
@@ -56,7 +57,13 @@ public final class VirtualTimeline implements Timeline {
         }
     }
 
+    /** Returns the number of actions that have begun. Any thread may call it. */
+    public long steps() {
+        return steps;
+    }
+
     /** Runs the next action; false when there is none. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread writes.
     public boolean step() {
         if (size == 0) {
             return false;
@@ -64,6 +71,7 @@ public final class VirtualTimeline implements Timeline {
         Action next = heap[0];
         remove(next);
         nanos = next.at;
+        steps++;
         next.run.run();
         return true;
     }
