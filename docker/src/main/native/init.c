@@ -4,8 +4,7 @@
 //   init run [--data FOLDER] COMMAND ARGUMENT...    as process 1
 //   init exec [--data FOLDER] COMMAND ARGUMENT...   becomes the command, where another container's process 1 does the rest
 //   init ask REQUEST                                from a process in the same network namespace
-//   init explain                                    says which programs of this container preloaded libraries do not reach
-//   init explain clocks                             says which of those that they reach read their clocks without them
+//   init processes [FOLDER]                         lists the processes of this container (processes.h)
 //
 // Both of the first preload the libraries that change the command's clocks and make its disk fail, if its C library can. The
 // data that may fail is in FOLDER. Requests:
@@ -27,8 +26,8 @@
 #include "disk.h"
 #include "linkage.h"
 #include "process1.h"
+#include "processes.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
@@ -222,55 +221,6 @@ static void preload(const char *folder) {
     }
 }
 
-// Finds the file of a process. Of another user's process only the name is known.
-static void find_file(const char *process, char *path) {
-    char link[PATH_MAX];
-    snprintf(link, sizeof link, "/proc/%s/exe", process);
-    ssize_t length = readlink(link, path, PATH_MAX - 1);
-    if (length >= 0) {
-        path[length] = 0;
-        return;
-    }
-    snprintf(link, sizeof link, "/proc/%s/cmdline", process);
-    int descriptor = open(link, O_RDONLY);
-    char name[PATH_MAX] = "";
-    if (descriptor >= 0 && read(descriptor, name, sizeof name - 1) >= 0) {
-        find_program(name, path);
-    }
-    close(descriptor);
-}
-
-// A launcher that is linked statically may start other programs, so that their reasons come first.
-static int explain(int only_clocks) {
-    static const char *const REASONS[] = {
-        [VDSO] = "%s asks the kernel for the time without the C library\n",
-        [STATIC] = "%s is linked statically, without a C library that can be replaced\n",
-        [MUSL] = "%s is built for musl, and not for the GNU C library\n",
-        [GO] = "%s is a Go program, which asks the kernel without the C library\n",
-    };
-    enum linkage worst = UNKNOWN;
-    char culprit[PATH_MAX] = "";
-    DIR *processes = opendir("/proc");
-    for (struct dirent *entry; processes != NULL && (entry = readdir(processes)) != NULL;) {
-        char path[PATH_MAX] = "";
-        if (strspn(entry->d_name, "0123456789") == strlen(entry->d_name)) {
-            find_file(entry->d_name, path);
-        }
-        enum linkage linkage = strcmp(path, "/opt/ordeal/init") == 0 ? UNKNOWN : linkage_of(path);
-        if (linkage > worst && (!only_clocks || linkage == VDSO)) {
-            worst = linkage;
-            strcpy(culprit, path);
-        }
-    }
-    if (worst > GLIBC) {
-        const char *slash = strrchr(culprit, '/');
-        printf(REASONS[worst], slash == NULL ? culprit : slash + 1);
-    } else if (!only_clocks && access(LOADER, X_OK) == 0 && !is_loadable(CLOCK_LIBRARY)) {
-        puts("its image has a GNU C library that is older than version 2.34");
-    }
-    return 0;
-}
-
 int main(int count, char **words) {
     const char *verb = count > 1 ? words[1] : "";
     int has_folder = count > 3 && !strcmp(words[2], "--data");
@@ -278,8 +228,8 @@ int main(int count, char **words) {
     if (count == 3 && !strcmp(verb, "ask")) {
         return ask(words[2]);
     }
-    if (!strcmp(verb, "explain")) {
-        return explain(count > 2);
+    if (!strcmp(verb, "processes")) {
+        return list_processes(count > 2 ? words[2] : "", CLOCK_LIBRARY);
     }
     if (count > 2 && *command != NULL && (!strcmp(verb, "run") || !strcmp(verb, "exec"))) {
         preload(has_folder ? words[3] : NULL);
@@ -291,6 +241,6 @@ int main(int count, char **words) {
         fail(command[0]);
         return cause == ENOENT ? 127 : 126;
     }
-    fputs("usage: init run|exec [--data FOLDER] COMMAND ARGUMENT... | init ask REQUEST | init explain [clocks]\n", stderr);
+    fputs("usage: init run|exec [--data FOLDER] COMMAND ARGUMENT... | init ask REQUEST | init processes [FOLDER]\n", stderr);
     return FAILED;
 }

@@ -101,7 +101,7 @@ final class OtherProgram {
                 .withHostConfig(host.withBinds(binds))
                 .exec()
                 .getId();
-        var program = new PreloadedProgram(engine.client(), container, shell, () -> served(shell));
+        var program = new PreloadedProgram(engine.client(), container, shell, folder, () -> served(shell));
         return new NodeFactory.Program(
                 container,
                 new ContainerProcess(engine.client(), container, client, system.readinessPath()),

@@ -265,7 +265,7 @@ final class SidecarFactory implements AutoCloseable {
             NodeAddress member, InspectContainerResponse container, String sidecar, Shell shell, DataFolder folder) {
         shell.run(REMOVE_FILTER);
         var process = new ChildProcess(engine.client(), container, shell);
-        var program = new PreloadedProgram(engine.client(), container.getId(), shell, process::servedPorts);
+        var program = new PreloadedProgram(engine.client(), container.getId(), shell, folder, process::servedPorts);
         return new ContainerNode(
                 new UnknownSystem(),
                 member,

@@ -129,8 +129,9 @@ public final class Injector {
     }
 
     private static NodeEffect skewClock(ContainerNode node, ClockSkew skew) {
+        NodeClock.Reach reach = node.clock().reach();
         Optional<ClockOffset> before = node.clock().measure();
-        Optional<String> problem = node.clock().set(skew);
+        Optional<String> problem = reach.problem().or(() -> node.clock().set(skew));
         if (problem.isPresent()) {
             return new NodeEffect(node.name(), false, problem.get());
         }
@@ -138,7 +139,8 @@ public final class Injector {
         boolean skewed = before.isPresent()
                 && after.filter(offset -> NodeClock.matches(skew, before.get(), offset))
                         .isPresent();
-        return after.map(offset -> new NodeEffect(node.name(), skewed, offset.text()).withClock(offset))
+        String unreached = reach.unreached().map("; not reached: "::concat).orElse("");
+        return after.map(offset -> new NodeEffect(node.name(), skewed, offset.text() + unreached).withClock(offset))
                 .orElseGet(() -> new NodeEffect(node.name(), false, "its process does not answer"));
     }
 

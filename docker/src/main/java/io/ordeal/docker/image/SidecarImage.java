@@ -9,28 +9,34 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The image of the containers that stand next to those of other images. */
 public final class SidecarImage {
 
-    private static final String INIT = "init.c";
+    private static final List<String> SOURCES = List.of("init.c", "processes.h");
 
     private SidecarImage() {}
 
     /** Builds the image if it is missing, and returns its name. */
     public static String provide(Engine engine, Consumer<String> progress) {
         try {
-            Path source = Files.createTempFile("ordeal-", "-" + INIT);
+            var sources = new TreeMap<String, Path>();
             try {
-                Files.write(source, resource(INIT));
+                for (String name : SOURCES) {
+                    Path source = Files.createTempFile("ordeal-", "-" + name);
+                    sources.put(name, source);
+                    Files.write(source, resource(name));
+                }
                 String dockerfile = new String(resource("sidecar.Dockerfile"), StandardCharsets.UTF_8);
-                var image = new Image("ordeal/sidecar", dockerfile, new TreeMap<>(Map.of(INIT, source)));
-                return ImageBuild.of(image).provide(engine, progress);
+                return ImageBuild.of(new Image("ordeal/sidecar", dockerfile, sources))
+                        .provide(engine, progress);
             } finally {
-                Files.delete(source);
+                for (Path source : sources.values()) {
+                    Files.delete(source);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -33,7 +33,16 @@ public final class NodeClock {
     private final Shell shell;
     private final String page;
     private final Supplier<Optional<String>> problem;
+    private final Supplier<ContainerProcesses> processes;
     private volatile boolean skewed;
+
+    /**
+     * Which of the processes that run now a skew would miss.
+     *
+     * @param problem why it may miss the store itself; empty if it reaches the store
+     * @param unreached all processes that it misses, in words; empty if there are none
+     */
+    public record Reach(Optional<String> problem, Optional<String> unreached) {}
 
     /**
      * @param shell in the node's pod
@@ -47,6 +56,7 @@ public final class NodeClock {
                         ? PreloadedLibrary.problem(shell, SHIM, CHECK + " && " + command("make"))
                         : Optional.of("its program reads them without the C library"));
         this.problem = () -> known;
+        this.processes = () -> ContainerProcesses.NONE;
     }
 
     /** The clocks of an image that others have made. */
@@ -54,6 +64,7 @@ public final class NodeClock {
         this.shell = shell;
         this.page = KEPT_PAGE;
         this.problem = () -> reason(program.clockProblem());
+        this.processes = program::processes;
     }
 
     private static Optional<String> reason(Optional<String> problem) {
@@ -63,6 +74,12 @@ public final class NodeClock {
     /** Returns why the clocks cannot be skewed; empty if they can. */
     public Optional<String> problem() {
         return problem.get();
+    }
+
+    /** Looks at all processes of the node again: the store may have started later than a proxy in front of it. */
+    public Reach reach() {
+        ContainerProcesses now = processes.get();
+        return new Reach(problem().or(() -> reason(now.clockProblem())), now.unreached());
     }
 
     /** Returns the library that the node's process has to preload. */

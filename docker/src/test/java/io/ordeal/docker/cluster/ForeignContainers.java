@@ -81,7 +81,12 @@ record ForeignContainers(Engine engine, String image, String network, List<Strin
 
     /** Returns the same for containers whose server uses a C library. */
     ForeignContainers dynamic() {
-        return new ForeignContainers(engine, build(engine, "ordeal/test-dynamic", DYNAMIC), network, made);
+        return of("ordeal/test-dynamic", DYNAMIC);
+    }
+
+    /** Returns the same for another image, whose context has the server as {@code server.c}. */
+    ForeignContainers of(String name, String dockerfile) {
+        return new ForeignContainers(engine, build(engine, name, dockerfile), network, made);
     }
 
     /** Returns the file of a C program for tests. */
