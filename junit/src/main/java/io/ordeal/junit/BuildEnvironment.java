@@ -1,7 +1,9 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.real.Uninterrupted;
 import io.ordeal.harness.report.TestBuild;
+import io.ordeal.harness.store.RunFolder;
 import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.topology.NodeName;
@@ -10,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
@@ -59,6 +62,29 @@ final class BuildEnvironment {
                 .orElse(Path.of("target"))
                 .resolve("ordeal")
                 .toAbsolutePath();
+    }
+
+    /**
+     * Performs a step that comes before a run. If it fails, a folder of the store gets the logs of the nodes.
+     *
+     * @throws IllegalStateException if the step throws one; its message names the folder
+     */
+    static void keepLogsIfFails(TestPlan plan, Map<NodeName, GenericContainer<?>> nodes, Runnable step) {
+        try {
+            step.run();
+        } catch (IllegalStateException failure) {
+            try {
+                RunFolder folder = RunFolder.create(store(), plan.ranOn(""), Instant.now());
+                keepLogs(nodes, folder.nodes());
+                folder.writeFailure(failure);
+                throw new IllegalStateException(
+                        "%s%n  The logs of the nodes are in %s".formatted(failure.getMessage(), folder.nodes()),
+                        failure.getCause());
+            } catch (IOException | UncheckedIOException e) {
+                failure.addSuppressed(e);
+                throw failure;
+            }
+        }
     }
 
     /** Writes what the nodes have printed to {@code <folder>/<node>/server.log}. */
