@@ -17,7 +17,6 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.real.RealTimeline;
-import io.ordeal.harness.sim.SimulatedCluster;
 import io.ordeal.harness.sim.SimulatedCluster.Traced;
 import io.ordeal.harness.workload.EtcdV3Calls;
 import io.ordeal.harness.workload.TemplateCalls;
@@ -27,23 +26,16 @@ import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.server.events.EventRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Opens clusters, and says which kinds work on this host. */
 public final class Clusters {
@@ -214,35 +206,12 @@ public final class Clusters {
 
     private static OpenCluster simulated(TestPlan plan, ClusterOptions options, Optional<Traced> traced, Path nodes) {
         Kills.require(plan);
-        var cluster = SimulatedCluster.start(plan.nodes(), plan.seed(), plan.shortcuts(), traced);
-        Supplier<List<String>> violations = options.checksInside() ? cluster::findings : List::of;
-        return new OpenCluster(
-                cluster,
-                clients(plan, cluster),
-                violations,
-                cluster.timeline()::nanos,
-                () -> writeEvents(cluster, nodes));
+        return SimulatedServers.open(plan, options, traced, nodes, cluster -> clients(plan, cluster));
     }
 
     private static OpenCluster programs(TestPlan plan, Path nodes) {
         SimulatedStore cluster = SimulatedStore.start(plan, nodes);
         return withClients(plan, cluster, cluster::clients, () -> {});
-    }
-
-    /** Writes the same files as servers with an event log. */
-    private static void writeEvents(SimulatedCluster cluster, Path nodes) {
-        try {
-            cluster.states().write(Files.createDirectories(nodes));
-            for (Map.Entry<NodeName, List<EventRecord>> node : cluster.events().entrySet()) {
-                Path folder =
-                        Files.createDirectories(nodes.resolve(node.getKey().value()));
-                Files.writeString(
-                        folder.resolve("events.jsonl"),
-                        node.getValue().stream().map(EventRecord::line).collect(Collectors.joining()));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static OpenCluster containers(
