@@ -224,7 +224,8 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
         try {
             TestPlan complete = plan(time, workload, cluster);
             Kills.set(complete, cluster);
-            connections.openFirst(cluster.nodes(), FIRST_ANSWER);
+            BuildEnvironment.keepLogsIfFails(
+                    complete, ordeal.deployment.nodes(), () -> connections.openFirst(cluster.nodes(), FIRST_ANSWER));
             return complete;
         } catch (RuntimeException | Error e) {
             cluster.close();

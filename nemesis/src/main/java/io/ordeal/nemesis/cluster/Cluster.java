@@ -38,6 +38,11 @@ public interface Cluster extends AutoCloseable {
                 : Optional.empty();
     }
 
+    /** Returns what looks at the processes of the nodes; empty if the nodes are no processes. */
+    default Optional<NodeMonitor> monitor() {
+        return Optional.empty();
+    }
+
     /** Returns how long a fault needs until it is ready for what it waits for. It is injected earlier by that. */
     default Duration preparation(Fault fault) {
         return Duration.ZERO;

@@ -41,6 +41,11 @@ public interface ForwardingCluster extends Cluster {
     }
 
     @Override
+    default Optional<NodeMonitor> monitor() {
+        return inner().monitor();
+    }
+
+    @Override
     default void inject(Fault fault, Consumer<FaultEvidence> done) {
         inner().inject(fault, done);
     }

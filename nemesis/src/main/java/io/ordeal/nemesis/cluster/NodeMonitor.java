@@ -1,0 +1,43 @@
+package io.ordeal.nemesis.cluster;
+
+import io.ordeal.nemesis.topology.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/** Looks at the processes of a cluster from outside. All callbacks run on the timeline of the cluster, exactly once. */
+public interface NodeMonitor {
+
+    /** Finds out how the process of a node has ended. The result is empty if it runs, or if that is not known. */
+    void inspect(NodeName node, Consumer<Optional<EndedProcess>> seen);
+
+    /** Measures the use of processors since the last call. The result is empty for the first call, and if it cannot be measured. */
+    default void measure(Consumer<Optional<CpuSample>> seen) {
+        seen.accept(Optional.empty());
+    }
+
+    /**
+     * A process that has ended.
+     *
+     * @param output the lines that the node has written, over all its starts
+     * @param canStart whether the cluster can start it again
+     */
+    record EndedProcess(long exitCode, List<String> output, boolean canStart) {}
+
+    /**
+     * The use of processors during an interval.
+     *
+     * @param processors the number that the host has
+     */
+    record CpuSample(Duration interval, int processors, SortedMap<NodeName, CpuTime> nodes) {}
+
+    /**
+     * The use of processors by one node.
+     *
+     * @param ran processor time of all its threads together
+     * @param waited time in which at least one of its threads could have run, but had no processor
+     */
+    record CpuTime(Duration ran, Duration waited) {}
+}
