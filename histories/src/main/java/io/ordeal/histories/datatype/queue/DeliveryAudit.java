@@ -10,15 +10,15 @@ import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.histories.op.Plain;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a queue delivers every element that was {@code enqueue}d: a {@code dequeue} returns it before a later one finds the queue empty,
- * which returns nil. Elements that are left in the end, because no dequeue has found the queue empty, prove nothing. The order is not checked.
+ * Checks that a queue delivers every element that was {@code enqueue}d: an element is lost if no {@code dequeue} ever returns it, although one found the
+ * queue empty after the enqueue, and returned nil. A {@code drain} dequeues until the queue is empty. Elements that are left in the end, because no dequeue has found the queue empty, prove nothing. The order is not checked.
  *
  * <p>A dequeue of unknown outcome may have removed one element, so that as many elements may be missing. If it names the element, the client has got
  * it, although the queue may deliver it again.
@@ -31,7 +31,8 @@ public final class DeliveryAudit implements Audit {
     /** Of the dequeues that found the queue empty, the one that began last. */
     private @Nullable Operation empty;
 
-    private long unknown;
+    private final UnknownRemovals unknown = new UnknownRemovals();
+    private @Nullable Finding finding;
 
     private DeliveryAudit(boolean once) {
         this.once = once;
@@ -39,12 +40,12 @@ public final class DeliveryAudit implements Audit {
 
     /** Begins to audit a queue that may deliver an element again. */
     public static Audit atLeastOnce() {
-        return new FilteredAudit(new DeliveryAudit(false), true, "enqueue", "dequeue");
+        return new FilteredAudit(new DeliveryAudit(false), true, "enqueue", "dequeue", "drain");
     }
 
     /** Begins to audit a queue that delivers no element twice. */
     public static Audit exactlyOnce() {
-        return new FilteredAudit(new DeliveryAudit(true), true, "enqueue", "dequeue");
+        return new FilteredAudit(new DeliveryAudit(true), true, "enqueue", "dequeue", "drain");
     }
 
     @Override
@@ -57,19 +58,23 @@ public final class DeliveryAudit implements Audit {
         if (operation.f().equals("enqueue")) {
             elements.enqueueEnds(operation);
         } else if (operation.outcome() != Outcome.FAIL) {
-            dequeueEnds(operation, Plain.comparable(operation.result()));
+            dequeueEnds(operation);
         }
     }
 
-    private void dequeueEnds(Operation dequeue, @Nullable Object value) {
-        if (value != null) {
-            QueuedElement element = elements.get(value);
+    private void dequeueEnds(Operation dequeue) {
+        List<QueuedElement> named = elements.namedBy(dequeue);
+        for (QueuedElement element : named) {
             if (dequeue.outcome() == Outcome.OK) {
                 checkDelivery(dequeue, element);
             }
             element.dequeueEnds(dequeue);
-        } else if (dequeue.outcome() == Outcome.INFO) {
-            unknown++;
+        }
+        if (!named.isEmpty() && dequeue.f().equals("dequeue")) {
+            return;
+        }
+        if (dequeue.outcome() == Outcome.INFO) {
+            unknown.add(dequeue);
         } else if (empty == null || dequeue.invokedAt() > empty.invokedAt()) {
             empty = dequeue;
         }
@@ -87,8 +92,10 @@ public final class DeliveryAudit implements Audit {
         } else if (once && element.dequeues >= element.attempts && element.lastDequeue != null) {
             anomalies.add(
                     "repeated delivery",
-                    "Because %s, and it was enqueued only once, no other process can get it."
-                            .formatted(Phrases.did(element.lastDequeue, "dequeued " + Edn.text(value))),
+                    "Because %s, and it was enqueued only %s, no other process can get it."
+                            .formatted(
+                                    Phrases.did(element.lastDequeue, "dequeued " + Edn.text(value)),
+                                    element.attempts <= 1 ? "once" : element.attempts + " times"),
                     dequeue,
                     "dequeued it, too",
                     element.lastDequeue);
@@ -102,41 +109,77 @@ public final class DeliveryAudit implements Audit {
 
     @Override
     public Finding finding() {
+        if (finding == null) {
+            finding = judged();
+        }
+        return finding;
+    }
+
+    private Finding judged() {
         List<Operation> lost = new ArrayList<>();
         long left = 0;
         for (QueuedElement element : elements.all()) {
-            if (element.attempts == 0 && element.failed != null && element.lastDequeue != null) {
-                addRefused(element.value, element.failed, element.lastDequeue);
+            if (element.failed != null) {
+                checkWithoutFailed(element, element.failed);
             }
-            if (element.enqueue != null
-                    && element.acknowledged > 0
-                    && element.dequeues == 0
-                    && element.perhapsRemoved == Span.NEVER) {
-                if (empty != null && element.enqueue.endedAt() < empty.invokedAt()) {
-                    lost.add(element.enqueue);
+            List<Operation> undelivered = undelivered(element);
+            for (Operation enqueue : undelivered) {
+                if (empty != null && enqueue.endedAt() < empty.invokedAt()) {
+                    lost.add(enqueue);
                 } else {
                     left++;
                 }
             }
         }
-        if (lost.size() > unknown) {
+        if (lost.size() > unknown.dequeues() && !unknown.hasDrain()) {
             lost.forEach(enqueue -> addLost(enqueue, Objects.requireNonNull(empty)));
         }
-        Finding finding =
+        Finding found =
                 anomalies.finding(lost.isEmpty() ? "nothing was lost" : "no loss is certain", "dequeued element");
-        if (finding instanceof Finding.Valid && !lost.isEmpty()) {
-            return finding.withWords("%s; %s not delivered, which %s of unknown outcome may have removed"
-                    .formatted(
-                            finding.words(),
-                            Phrases.severalWere(lost.size(), "element"),
-                            Phrases.several(unknown, "dequeue")));
+        return found instanceof Finding.Valid ? withUndelivered(found, lost.size(), left) : found;
+    }
+
+    /** Returns the acknowledged enqueues for which no dequeue has named the element; of a repeated element, the last ones. */
+    private static List<Operation> undelivered(QueuedElement element) {
+        return element.dequeues >= element.acknowledged
+                ? List.of()
+                : element.enqueues().stream()
+                        .filter(enqueue -> enqueue.outcome() == Outcome.OK)
+                        .sorted(Comparator.comparingLong(Operation::endedAt))
+                        .skip(element.removals().size())
+                        .toList();
+    }
+
+    private Finding withUndelivered(Finding valid, long lost, long left) {
+        if (lost > unknown.dequeues()) {
+            return new Finding.Unknown(
+                    "%s not delivered, unless by a drain of unknown outcome"
+                            .formatted(Phrases.severalWere(lost, "element")),
+                    valid.evidence());
         }
-        return finding instanceof Finding.Valid && left > 0
-                ? new Finding.Unknown(
-                        "%s left, since no dequeue has found the queue empty after that"
-                                .formatted(Phrases.severalWere(left, "element")),
-                        finding.evidence())
-                : finding;
+        if (left > 0) {
+            return new Finding.Unknown(
+                    "%s left, since no dequeue has found the queue empty after that"
+                            .formatted(Phrases.severalWere(left, "element")),
+                    valid.evidence());
+        }
+        return lost == 0
+                ? valid
+                : valid.withWords("%s; %s not delivered, which %s of unknown outcome may have removed"
+                        .formatted(
+                                valid.words(),
+                                Phrases.severalWere(lost, "element"),
+                                Phrases.several(unknown.dequeues(), "dequeue")));
+    }
+
+    /** An enqueue that was pending during a delivery may have failed since. */
+    private void checkWithoutFailed(QueuedElement element, Operation failed) {
+        element.dequeueWithoutEnqueue(1)
+                .ifPresentOrElse(
+                        delivery -> addRefused(element.value, failed, delivery),
+                        () -> element.dequeueWithoutEnqueue(Integer.MAX_VALUE)
+                                .filter(_ -> once && !anomalies.found())
+                                .ifPresent(delivery -> QueueSentences.addSurplus(anomalies, element, delivery)));
     }
 
     private void addRefused(Object value, Operation failed, Operation delivery) {

@@ -1,5 +1,6 @@
 package io.ordeal.histories.datatype.queue;
 
+import io.ordeal.histories.audit.Anomalies;
 import io.ordeal.histories.audit.Audit;
 import io.ordeal.histories.audit.FifoQueueEvidence;
 import io.ordeal.histories.audit.FifoQueueEvidence.Anomaly;
@@ -10,27 +11,27 @@ import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.QueueReadEvidence;
 import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.model.MisfitException;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a first-in-first-out queue: {@code enqueue}, and {@code dequeue}, which returns nil if the queue is empty. If every
- * element is enqueued once, and every dequeue of unknown outcome names its element, a history is valid if and only if it is
- * linearizable. Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013, show that there are only
- * these violations: an element that was not enqueued, or is dequeued twice; two that are dequeued in the wrong order, or the
- * second only; and a dequeue that finds the queue empty although something was in it all the time.
+ * Checks a first-in-first-out queue: {@code enqueue}; {@code dequeue}, which returns nil if the queue is empty; {@code drain}, which dequeues until it is; and
+ * {@code read}, which returns the whole queue, the first element first. If every element is enqueued once, a valid history is linearizable.
  *
- * <p>Elements that are enqueued several times are only counted. A dequeue of unknown outcome that names no element may have
- * removed any. A {@code read} returns the whole queue, the first element first, and must have what is certainly in it, in order,
- * and nothing that is certainly not.
+ * <p>The audit first looks for the violations that have a short proof. Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013,
+ * show that enqueues and dequeues have only these: an element that was not enqueued, or is dequeued twice; two that are dequeued in the wrong order, or the
+ * second only; and a dequeue that finds the queue empty although something was in it all the time. Reads, drains and unknown outcomes allow more, which
+ * {@link FifoSearch} finds.
  */
 public class FifoAudit implements Audit {
 
@@ -40,6 +41,7 @@ public class FifoAudit implements Audit {
     /** By the end of its dequeue: of the elements that had been dequeued by then, the one that was enqueued last. */
     private final TreeMap<Long, QueuedElement> latest = new TreeMap<>();
 
+    private final UnknownRemovals unknown = new UnknownRemovals();
     /** Index of the first dequeue that may have removed any element. */
     private long anyRemoved = Span.NEVER;
 
@@ -51,7 +53,7 @@ public class FifoAudit implements Audit {
 
     /** Begins to audit a queue. */
     public static Audit begin() {
-        return new FilteredAudit(new FifoAudit(), true, "enqueue", "dequeue", "read");
+        return new FilteredAudit(new FifoAudit(), true, "enqueue", "dequeue", "drain", "read");
     }
 
     @Override
@@ -62,11 +64,10 @@ public class FifoAudit implements Audit {
     @Override
     public void ends(Operation operation) {
         if (operation.f().equals("enqueue")) {
-            Values.checkNoResult(operation);
             QueuedElement element = elements.enqueueEnds(operation);
             enqueued += operation.outcome() == Outcome.OK ? 1 : 0;
             violated |= element.dequeues > element.attempts;
-        } else if (operation.f().equals("dequeue") && operation.outcome() != Outcome.FAIL) {
+        } else if (!operation.f().equals("read") && operation.outcome() != Outcome.FAIL) {
             dequeueEnds(operation);
         } else if (operation.outcome() == Outcome.OK) {
             reads.add(operation, found(operation));
@@ -75,25 +76,35 @@ public class FifoAudit implements Audit {
     }
 
     private List<QueuedElement> found(Operation read) {
+        if (read.result() instanceof Set<?> set && set.size() > 1) {
+            throw new MisfitException(
+                    "event %s: process %s's read returned a set, which has no order; expected a list, the first element first"
+                            .formatted(read.endedAt(), read.process()));
+        }
         return Values.elements(read.completion().orElseThrow()).stream()
                 .map(elements::get)
                 .toList();
     }
 
     private void dequeueEnds(Operation operation) {
-        Object value = Plain.comparable(operation.result());
-        if (value != null) {
-            elements.get(value).dequeueEnds(operation);
+        List<QueuedElement> named = elements.namedBy(operation);
+        boolean isOk = operation.outcome() == Outcome.OK;
+        for (QueuedElement element : named) {
+            element.dequeueEnds(operation);
+            if (isOk) {
+                dequeued++;
+                checkOrder(operation, element);
+            }
         }
-        if (operation.outcome() == Outcome.INFO) {
-            anyRemoved = value == null ? Math.min(anyRemoved, operation.invokedAt()) : anyRemoved;
+        if (!named.isEmpty() && operation.f().equals("dequeue")) {
             return;
         }
-        dequeued++;
-        if (value == null) {
+        if (isOk) {
+            dequeued += named.isEmpty() ? 1 : 0;
             foundEmpty.add(operation);
         } else {
-            checkOrder(operation, elements.get(value));
+            anyRemoved = Math.min(anyRemoved, operation.invokedAt());
+            unknown.add(operation);
         }
     }
 
@@ -133,10 +144,41 @@ public class FifoAudit implements Audit {
         if (!anomalies.isEmpty()) {
             return new Finding.Invalid(evidence.summary(), evidence);
         }
-        QueueReadEvidence read = reads.evidence(presence);
+        QueueReadEvidence read = reads.evidence(presence, elements);
         if (!read.anomalies().isEmpty()) {
             return new Finding.Invalid(read.summary(), read);
         }
+        return searched(evidence).orElseGet(() -> withoutViolation(evidence, read));
+    }
+
+    /** Returns the finding if the search finds no order of the elements. */
+    private Optional<Finding> searched(FifoQueueEvidence evidence) {
+        var found = new Anomalies();
+        elements.all().stream()
+                .filter(element -> element.attempts > 1)
+                .forEach(element -> element.dequeueWithoutEnqueue(Integer.MAX_VALUE)
+                        .ifPresent(dequeue -> QueueSentences.addSurplus(found, element, dequeue)));
+        List<QueueBlock> blocks = found.found()
+                ? List.of()
+                : new QueueBlocks(elements, unknown, found).of(reads.operations(), foundEmpty);
+        if (!found.found() && !new FifoSearch(blocks, unknown, found).decides()) {
+            return Optional.of(new Finding.Unknown(
+                    "the search for an order of the elements gave up, since too many reads overlap", evidence));
+        }
+        return found.found() ? Optional.of(found.finding("")) : Optional.empty();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        var unjudged = new Unjudged();
+        elements.all().stream()
+                .filter(element -> element.attempts > 1)
+                .forEach(element ->
+                        unjudged.add("the exact order of an element that was enqueued more than once", element.begun));
+        return unjudged;
+    }
+
+    private Finding withoutViolation(FifoQueueEvidence evidence, QueueReadEvidence read) {
         if (dequeued == 0) {
             return new Finding.Unknown("no dequeue succeeded", evidence);
         }

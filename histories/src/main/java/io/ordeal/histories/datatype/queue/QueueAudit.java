@@ -55,6 +55,7 @@ public final class QueueAudit implements Audit {
         Span span = Span.of(operation);
         if (!operation.f().equals("enqueue")) {
             for (Object element : Values.dequeued(operation)) {
+                QueueElements.requireElement(operation, element, stocks::containsKey);
                 dequeues++;
                 if (!stock(element).take(span)) {
                     stray(element, span);

@@ -63,11 +63,26 @@ final class QueueReads {
         return !anomalies.isEmpty();
     }
 
-    QueueReadEvidence evidence(QueuePresence presence) {
+    List<Operation> operations() {
+        return reads.stream().map(Read::operation).toList();
+    }
+
+    QueueReadEvidence evidence(QueuePresence presence, QueueElements elements) {
         var all = new ArrayList<>(anomalies);
+        if (all.isEmpty()) {
+            reads.forEach(read -> read.elements().forEach(value -> addIfFailed(elements.get(value), read, all)));
+        }
         all.addAll(missing(presence.stays()));
         all.sort(Comparator.comparing(Anomaly::kind));
         return new QueueReadEvidence(reads.size(), all);
+    }
+
+    /** An enqueue that was pending during a read may have failed since. */
+    private static void addIfFailed(QueuedElement element, Read read, List<Anomaly> all) {
+        List<Operation> enqueues = element.failed == null ? null : element.enqueues();
+        if (enqueues != null && (enqueues.isEmpty() || enqueues.getFirst().invokedAt() > read.ended())) {
+            all.add(anomaly(Kind.UNEXPECTED, element, Optional.ofNullable(element.failed), read.operation()));
+        }
     }
 
     private List<Anomaly> missing(List<Stay> stays) {

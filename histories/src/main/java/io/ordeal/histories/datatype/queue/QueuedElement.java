@@ -4,6 +4,9 @@ import io.ordeal.histories.audit.FifoQueueEvidence;
 import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +52,60 @@ final class QueuedElement {
     /** Whether it was dequeued before an enqueue began. */
     boolean early;
 
+    /** The enqueues, dequeues and drains of it that have ended, and have not failed. */
+    private List<Operation> operations = List.of();
+
     QueuedElement(Object value) {
         this.value = value;
     }
 
+    /** Most elements have two operations, for which an immutable list needs the least memory. */
+    void add(Operation operation) {
+        switch (operations.size()) {
+            case 0 -> operations = List.of(operation);
+            case 1 -> operations = List.of(operations.getFirst(), operation);
+            case 2 -> operations = new ArrayList<>(List.of(operations.getFirst(), operations.getLast(), operation));
+            default -> operations.add(operation);
+        }
+    }
+
+    /** Returns the enqueues that have not failed, in the order of their invocations. */
+    List<Operation> enqueues() {
+        return operations(true);
+    }
+
+    /** Returns the dequeues and drains that name it, also those of unknown outcome, in the order of their invocations. */
+    List<Operation> removals() {
+        return operations(false);
+    }
+
+    private List<Operation> operations(boolean enqueues) {
+        var own = new ArrayList<>(operations);
+        own.removeIf(operation -> operation.f().equals("enqueue") != enqueues);
+        own.sort(Comparator.comparingLong(Operation::invokedAt));
+        return own;
+    }
+
+    /**
+     * Returns the first of its first {@code most} dequeues that ended before enough enqueues had begun that did not fail. Call it after all operations have
+     * ended.
+     */
+    Optional<Operation> dequeueWithoutEnqueue(int most) {
+        List<Operation> enqueues = enqueues();
+        var ended = new ArrayList<>(removals());
+        ended.sort(Comparator.comparingLong(Operation::returnedAt));
+        for (int i = 0; i < Math.min(most, dequeues); i++) {
+            if (i >= enqueues.size()
+                    || ended.get(i).returnedAt() < enqueues.get(i).invokedAt()) {
+                return Optional.of(ended.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** A dequeue of it ends, which has not failed. */
     void dequeueEnds(Operation operation) {
+        add(operation);
         if (operation.outcome() == Outcome.INFO) {
             perhapsRemoved = Math.min(perhapsRemoved, operation.invokedAt());
             return;

@@ -7,7 +7,6 @@ import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.audit.TotalQueueEvidence;
-import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
@@ -62,7 +61,6 @@ public final class TotalQueueAudit implements Audit {
     @Override
     public void ends(Operation operation) {
         if (operation.f().equals("enqueue")) {
-            Values.checkNoResult(operation);
             QueuedElement element = elements.enqueueEnds(operation);
             if (operation.outcome() == Outcome.OK) {
                 sinceLastDequeue.add(element.value);
@@ -77,7 +75,9 @@ public final class TotalQueueAudit implements Audit {
             crashedDequeues += operation.f().equals("dequeue") ? 1 : 0;
             crashedDrains += operation.f().equals("drain") ? 1 : 0;
         }
-        Values.dequeued(operation).forEach(element -> elements.get(element).dequeueEnds(operation));
+        if (operation.outcome() == Outcome.OK) {
+            elements.namedBy(operation).forEach(element -> element.dequeueEnds(operation));
+        }
     }
 
     @Override

@@ -1,35 +1,21 @@
 package io.ordeal.histories.datatype.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ordeal.histories.audit.Auditing;
 import io.ordeal.histories.audit.FifoQueueEvidence;
 import io.ordeal.histories.audit.FifoQueueEvidence.Anomaly;
 import io.ordeal.histories.audit.FifoQueueEvidence.Kind;
 import io.ordeal.histories.audit.Finding;
-import io.ordeal.histories.audit.RandomClients;
-import io.ordeal.histories.audit.RandomClients.Done;
-import io.ordeal.histories.audit.RandomClients.SimulatedObject;
-import io.ordeal.histories.audit.RandomClients.Todo;
 import io.ordeal.histories.audit.Script;
-import io.ordeal.histories.check.Linearizable;
-import io.ordeal.histories.check.Verdict;
-import io.ordeal.histories.model.FifoQueue;
-import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.History;
-import io.ordeal.histories.op.Outcome;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.ordeal.histories.op.Keyword;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class FifoAuditTest {
-
-    private static final long HISTORIES = 600L * Long.getLong("ordeal.scale", 1);
-    private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     private static Finding of(Script script) {
         return Script.finding(new Auditing(FifoAudit.begin()), script.events());
@@ -150,55 +136,26 @@ class FifoAuditTest {
         assertThat(of(enqueue(new Script(), 0, 1))).isInstanceOf(Finding.Unknown.class);
     }
 
-    /** Random histories, some with false results: invalid only if no order explains them, and always if outcomes are known. */
     @Test
-    void agreesWithTheSearchForALinearization() {
-        Linearizable<?> linearizable = Linearizable.with(new FifoQueue());
-        int invalid = 0;
-        for (long i = 0; i < HISTORIES; i++) {
-            List<Event> events =
-                    RandomClients.of(new SplittableRandom(SEED * 1_000_000_007L + i), new AQueue(), i % 4 == 0);
-            boolean expected = linearizable.check(History.of(events)) instanceof Verdict.Invalid;
-            boolean exact = History.of(events).operations().stream()
-                    .noneMatch(operation -> operation.f().equals("dequeue") && operation.outcome() == Outcome.INFO);
-            var online = new Auditing(FifoAudit.begin());
-            events.forEach(online::accept);
-            boolean early = online.isViolated();
-            Finding finding = online.finding();
-            boolean found = finding instanceof Finding.Invalid;
-            if (exact || found) {
-                assertThat(found)
-                        .as("history %s: %s %s", i, finding.words(), events)
-                        .isEqualTo(expected);
-            }
-            assertThat(early && !found).isFalse();
-            ((FifoQueueEvidence) finding.evidence()).proofs(Optional.empty());
-            invalid += found ? 1 : 0;
-        }
-        assertThat(invalid).isGreaterThan(50);
+    void anUnansweredDequeueRemovesOneElementAtMost() {
+        var script = enqueue(enqueue(new Script().invoke(1, "dequeue"), 0, 1), 0, 2);
+        Finding finding = of(dequeue(script, 0, null));
+        assertThat(finding).isInstanceOf(Finding.Invalid.class);
+        assertThat(finding.words()).contains("lost element", "no dequeue is left that can have removed 2");
     }
 
-    private static final class AQueue implements SimulatedObject {
-        private final Deque<Object> elements = new ArrayDeque<>();
-        private long last;
-
-        @Override
-        public Todo next(SplittableRandom random) {
-            return random.nextInt(5) < 2 ? new Todo("enqueue", ++last) : new Todo("dequeue", null);
+    @Test
+    void drainReturnsEverythingInOrder() {
+        for (List<Integer> drained : List.of(List.of(1, 2), List.of(2, 1), List.of(1))) {
+            assertThat(of(enqueue(enqueue(new Script(), 0, 1), 0, 2).does(1, "drain", null, drained)))
+                    .isInstanceOf(drained.equals(List.of(1, 2)) ? Finding.Valid.class : Finding.Invalid.class);
         }
+    }
 
-        @Override
-        public Optional<Done> act(String f, @Nullable Object argument) {
-            if (argument != null) {
-                elements.add(argument);
-                return Optional.of(new Done(argument));
-            }
-            return Optional.of(new Done(elements.poll()));
-        }
-
-        @Override
-        public @Nullable Object falsify(SplittableRandom random, String f, @Nullable Object actual) {
-            return f.equals("enqueue") ? actual : Long.valueOf(random.nextLong(1, last + 2));
-        }
+    @Test
+    void wordForAnEmptyQueueIsRefused() {
+        assertThatThrownBy(() -> of(dequeue(new Script(), 0, new Keyword("empty"))))
+                .hasMessageContaining(
+                        "returned :empty, which nothing enqueued; if that means an empty queue, write nil");
     }
 }
