@@ -45,10 +45,15 @@ final class ProgramDeployment implements Deployment {
         }
     }
 
-    @Override
+    @SuppressWarnings("MissingOverride")
     public Cluster attach(Timeline timeline, boolean powerFailures) {
+        return attach(timeline);
+    }
+
+    @SuppressWarnings("MissingOverride")
+    public Cluster attach(Timeline timeline) {
         return Objects.requireNonNull(running, "programs run only in the test of a class with @RegisterExtension")
-                .attach(timeline, powerFailures);
+                .attach(timeline);
     }
 
     @Override

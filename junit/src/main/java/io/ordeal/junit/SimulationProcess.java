@@ -8,6 +8,7 @@ import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.Decisions;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.Watchdog;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
 import java.io.IOException;
@@ -80,8 +81,10 @@ final class SimulationProcess {
             process.trySeeds(Long.parseLong(arguments[3]), Long.parseLong(arguments[4]));
         } catch (IOException e) {
             Files.writeString(process.folder.resolve(BROKEN), e.toString());
+        } catch (Watchdog.Stuck e) {
+            Files.writeString(process.folder.resolve(BROKEN), String.valueOf(e.getMessage()));
         }
-        System.exit(0); // Threads of the simulations are left.
+        Watchdog.exitJvm();
     }
 
     private void trySeeds(long first, long end) throws IOException, InterruptedException {

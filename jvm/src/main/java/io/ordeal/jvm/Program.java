@@ -87,7 +87,7 @@ public record Program(
         return Collections.unmodifiableSortedMap(more);
     }
 
-    /** Writes the files of a node. */
+    /** Writes the files of a node. They are durable from the start. */
     void install(ProgramSimulation simulation, String host) {
         Path folder = simulation.disk().of(host);
         try {
@@ -100,6 +100,7 @@ public record Program(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        simulation.disk().mount(host);
     }
 
     /** Starts a process on a host that runs this program. */
@@ -119,9 +120,11 @@ public record Program(
                 main.setAccessible(true);
                 main.invoke(null, (Object) given);
             } catch (InvocationTargetException e) {
-                process.uncaught(Thread.currentThread(), e.getTargetException());
+                process.mainFailed(e.getTargetException());
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(mainClass + " cannot be started: " + e, e);
+                process.mainFailed(new IllegalStateException(mainClass + " cannot be started: " + e, e));
+            } catch (LinkageError e) {
+                process.mainFailed(e);
             }
         });
         return process;

@@ -5,6 +5,7 @@ import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.List;
@@ -18,10 +19,10 @@ final class ProgramCluster implements Cluster {
     private final Timeline timeline;
     private final ProgramFaults faults;
 
-    ProgramCluster(ProgramNodes nodes, Timeline timeline, boolean powerFailures) {
+    ProgramCluster(ProgramNodes nodes, Timeline timeline) {
         this.nodes = nodes;
         this.timeline = timeline;
-        this.faults = new ProgramFaults(nodes, powerFailures);
+        this.faults = new ProgramFaults(nodes);
     }
 
     @Override
@@ -50,6 +51,12 @@ final class ProgramCluster implements Cluster {
     }
 
     @Override
+    public Optional<String> setKills(KillMode mode) {
+        faults.setKills(mode);
+        return Optional.empty();
+    }
+
+    @Override
     public void inject(Fault fault, Consumer<FaultEvidence> done) {
         FaultEvidence evidence = refusal(fault).map(FaultEvidence::failure).orElseGet(() -> faults.inject(fault));
         timeline.execute(() -> done.accept(evidence.with(FaultEvidence.MILLIS, 0L)));
@@ -57,5 +64,7 @@ final class ProgramCluster implements Cluster {
 
     /** Leaves the nodes running, for the next run. */
     @Override
-    public void close() {}
+    public void close() {
+        nodes.simulation().watchdog().runEnds();
+    }
 }

@@ -12,8 +12,10 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.Impairment;
+import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.fault.PacketCounts;
+import io.ordeal.nemesis.fault.PowerFailure;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,18 +36,20 @@ final class ProgramFaults {
 
     private final ProgramNodes nodes;
     private final ProgramSimulation simulation;
-    private final boolean powerFailures;
 
     /** Nodes that a fault has ended: they stay down until that is healed. */
     private final Set<NodeName> ended = new TreeSet<>();
 
-    ProgramFaults(ProgramNodes nodes, boolean powerFailures) {
+    private KillMode kills = KillMode.PROCESS;
+
+    ProgramFaults(ProgramNodes nodes) {
         this.nodes = nodes;
         this.simulation = nodes.simulation();
-        this.powerFailures = powerFailures;
-        if (powerFailures) {
-            simulation.disk().expectPowerFailures();
-        }
+    }
+
+    void setKills(KillMode mode) {
+        kills = mode;
+        simulation.disk().expect(mode.isPowerFailure(), mode == KillMode.STRICT_NAMES);
     }
 
     FaultEvidence inject(Fault fault) {
@@ -79,19 +83,34 @@ final class ProgramFaults {
         return FaultEvidence.ofAll(targets.stream().map(work).toList());
     }
 
+    /** The power of a node can also fail when its process has ended already. */
     private NodeEffect kill(NodeName node) {
         ended.add(node);
         SimulatedProcess process = nodes.process(node);
-        if (process.isOver()) {
-            return new NodeEffect(node, false, "was down already");
+        boolean runs = !process.isOver();
+        if (runs) {
+            simulation.kill(process);
         }
-        simulation.kill(process);
-        if (!powerFailures) {
-            return new NodeEffect(node, true, "gone");
+        var effect = new NodeEffect(node, runs, runs ? "gone" : "was down already");
+        return kills.isPowerFailure() ? losePower(effect) : effect;
+    }
+
+    private NodeEffect losePower(NodeEffect killed) {
+        VirtualDisk disk = simulation.disk();
+        String host = killed.node().value();
+        Optional<String> unseen = disk.whyUnseen(host);
+        if (unseen.isPresent()) {
+            return killed.withoutPowerFailure(unseen.get());
         }
-        VirtualDisk.Loss loss = simulation.disk().lose(node.value());
-        return new NodeEffect(node, true, "gone; %s of %s unsynced writes lost".formatted(loss.lost(), loss.unsynced()))
-                .withLoss(loss.lost());
+        var losses = new KillLosses(disk.of(host));
+        disk.losePower(host, losses);
+        PowerFailure failure = losses.evidence();
+        if (!disk.isUsed(host) && !failure.hasLostData()) {
+            return killed.withoutPowerFailure("the program has written no file in " + Program.DATA);
+        }
+        return killed.tookEffect() || failure.hasLostData()
+                ? new NodeEffect(killed.node(), true, killed.text()).withPowerFailure(failure)
+                : killed;
     }
 
     private NodeEffect terminate(NodeName node) {

@@ -97,13 +97,14 @@ public final class ProgramNodes {
         return Objects.requireNonNull(programs.get(node), () -> "there is no node " + node);
     }
 
-    /**
-     * Returns the nodes as a cluster that can have faults.
-     *
-     * @param powerFailures whether a kill loses what was not synced
-     */
+    /** Returns the nodes as a cluster that can have faults. */
+    public Cluster attach(Timeline timeline) {
+        return new ProgramCluster(this, timeline);
+    }
+
+    /** Does the same; {@link Cluster#setKills} says what kills do. */
     public Cluster attach(Timeline timeline, boolean powerFailures) {
-        return new ProgramCluster(this, timeline, powerFailures);
+        return attach(timeline);
     }
 
     /** Returns why a fault cannot be injected into programs; empty if it can. */

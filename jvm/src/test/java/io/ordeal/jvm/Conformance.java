@@ -28,17 +28,24 @@ final class Conformance {
 
     /** Returns two tests for each method of a class. */
     static Stream<DynamicTest> of(Class<?> type) throws IOException, InterruptedException {
+        return Stream.concat(
+                methods(type)
+                        .map(method -> DynamicTest.dynamicTest(
+                                method.getName() + " on the machine", () -> perform(type, method))),
+                simulated(type));
+    }
+
+    /** Returns a test for each method of a class, which is performed only in a simulation. */
+    static Stream<DynamicTest> simulated(Class<?> type) throws IOException, InterruptedException {
         Path results = Files.createTempDirectory("conformance");
         simulate(Conformance.class, type.getName(), results.toString());
         return methods(type)
-                .flatMap(method -> Stream.of(
-                        DynamicTest.dynamicTest(method.getName() + " on the machine", () -> perform(type, method)),
-                        DynamicTest.dynamicTest(method.getName() + " in a simulation", () -> {
-                            String result = Files.readString(results.resolve(method.getName()));
-                            if (!result.equals(PASSED)) {
-                                throw new AssertionError(result);
-                            }
-                        })));
+                .map(method -> DynamicTest.dynamicTest(method.getName() + " in a simulation", () -> {
+                    String result = Files.readString(results.resolve(method.getName()));
+                    if (!result.equals(PASSED)) {
+                        throw new AssertionError(result);
+                    }
+                }));
     }
 
     private static Stream<Method> methods(Class<?> type) {

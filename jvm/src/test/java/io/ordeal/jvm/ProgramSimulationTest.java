@@ -1,14 +1,11 @@
 package io.ordeal.jvm;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.Watchdog;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.Fault;
-import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.DataInputStream;
@@ -18,14 +15,13 @@ import java.lang.ref.Cleaner;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpClient;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -72,21 +68,26 @@ class ProgramSimulationTest {
     }
 
     @Test
-    void killedNodeLosesOnlyWhatItHasNotSynced() {
-        assertThat(printed("disk"))
-                .hasSize(20)
-                .allMatch(text -> text.startsWith("synced") && "synced()()()".startsWith(text))
-                .anyMatch(text -> text.equals("synced"))
-                .anyMatch(text -> text.endsWith(")"))
-                .as("torn writes")
-                .anyMatch(text -> text.endsWith("("));
-    }
-
-    @Test
     void someSeedsShowARace() {
         assertThat(printed("races").stream().mapToInt(Integer::parseInt))
                 .singleElement()
                 .satisfies(races -> assertThat(races).isBetween(1, SEEDS_FOR_RACES / 2));
+    }
+
+    @Test
+    void runThatGoesFarBeyondItsTimeEndsWithSeedAndStack() {
+        assertThat(printed("overrun"))
+                .singleElement()
+                .asString()
+                .contains("should take at most 5 s", "(seed 7)", "Tests.overrun(");
+    }
+
+    @Test
+    void deadlockEndsWithSeedAndStack() {
+        assertThat(printed("deadlock"))
+                .singleElement()
+                .asString()
+                .contains("No thread can go on", "(seed 7)", "Tests.deadlock(");
     }
 
     /** Accepts connections, and answers each with a number. */
@@ -95,18 +96,10 @@ class ProgramSimulationTest {
         private Server() {}
 
         public static void main(String[] arguments) throws Exception {
-            Path data = Path.of(arguments[0]);
-            try (FileChannel log = FileChannel.open(data.resolve("log"), CREATE, WRITE)) {
-                log.write(ByteBuffer.wrap("synced".getBytes(UTF_8)));
-                log.force(false);
-                for (int i = 0; i < 3; i++) {
-                    log.write(ByteBuffer.wrap(new byte[] {'(', ')'}));
-                }
-                try (var listener = new ServerSocket(80)) {
-                    while (true) {
-                        Socket client = listener.accept();
-                        new Thread(() -> answer(client)).start();
-                    }
+            try (var listener = new ServerSocket(80)) {
+                while (true) {
+                    Socket client = listener.accept();
+                    new Thread(() -> answer(client)).start();
                 }
             }
         }
@@ -138,10 +131,6 @@ class ProgramSimulationTest {
             System.out.println("seed-" + seed + " " + run(seed, Files.createTempDirectory("simulation"), "ask"));
         }
         Path folder = Files.createTempDirectory("simulation");
-        for (long seed = 1; seed <= 20; seed++) {
-            run(seed, folder, "kill");
-            System.out.println("disk " + Files.readString(folder.resolve("kill" + seed + "/disks/n1/log")));
-        }
         for (int i = 0; i < 5; i++) {
             System.out.println("collected " + run(1, Files.createTempDirectory("simulation"), "dropHttpClients"));
         }
@@ -157,6 +146,13 @@ class ProgramSimulationTest {
         System.out.println("races " + races);
         run(1, folder, "skewClock");
         run(1, folder, "end");
+        for (String method : List.of("overrun", "deadlock")) {
+            try {
+                run(7, folder, method);
+            } catch (Watchdog.Stuck e) {
+                System.out.println(method + " " + e.toString().replace('\n', ' '));
+            }
+        }
         System.exit(0);
     }
 
@@ -175,7 +171,7 @@ class ProgramSimulationTest {
         }
 
         private static ProgramNodes startServers() {
-            return start(3, Program.ofTest().main(Server.class, "$data").port(80));
+            return start(3, Program.ofTest().main(Server.class).port(80));
         }
 
         @SuppressWarnings("FutureReturnValueIgnored") // All have ended when the executor is closed.
@@ -193,10 +189,13 @@ class ProgramSimulationTest {
             }
         }
 
-        void kill() {
-            FaultEvidence evidence =
-                    new ProgramFaults(startServers(), true).inject(new Fault.Kill(Target.of(new NodeName("n1"))));
-            assertThat(evidence.tookEffect()).isTrue();
+        void overrun() throws Exception {
+            ProgramSimulation.current().watchdog().runBegins(Duration.ofSeconds(5));
+            Thread.sleep(Duration.ofMinutes(11));
+        }
+
+        void deadlock() throws Exception {
+            new CountDownLatch(1).await();
         }
 
         void dropHttpClients() throws Exception {
@@ -238,7 +237,7 @@ class ProgramSimulationTest {
         }
 
         void skewClock() throws Exception {
-            new ProgramFaults(startServers(), true)
+            new ProgramFaults(startServers())
                     .inject(new Fault.SkewClocks(
                             Target.of(new NodeName("n1")), new ClockSkew.Jump(Duration.ofSeconds(5))));
             long difference = timeOf("n1") - timeOf("n2");

@@ -10,6 +10,7 @@ import io.ordeal.jvm.machine.Decisions;
 import io.ordeal.jvm.machine.ProcessTrace;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.Watchdog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -95,7 +96,7 @@ final class SimulationWorker {
         process.getOutputStream().write((folder + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
         try {
-            busy = !awaitEnd(interrupt);
+            busy = !awaitEnd(folder, interrupt);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -107,7 +108,7 @@ final class SimulationWorker {
         return !busy;
     }
 
-    private boolean awaitEnd(BooleanSupplier interrupt) throws IOException, InterruptedException {
+    private boolean awaitEnd(Path folder, BooleanSupplier interrupt) throws IOException, InterruptedException {
         BufferedReader output = process.inputReader();
         while (true) {
             while (!output.ready() && process.isAlive()) {
@@ -118,7 +119,11 @@ final class SimulationWorker {
             }
             String line = output.readLine();
             if (line == null) {
-                throw new ClusterException("the JVM of the simulation has ended with status " + process.waitFor());
+                Path problem = folder.resolve(PROBLEM);
+                throw new ClusterException(
+                        Files.exists(problem)
+                                ? Files.readString(problem)
+                                : "the JVM of the simulation has ended with status " + process.waitFor());
             }
             if (line.equals(ENDED)) {
                 return true;
@@ -136,13 +141,18 @@ final class SimulationWorker {
         Decisions last = null;
         for (String line = folders.readLine(); line != null; line = folders.readLine()) {
             Path difference = Path.of(line, DIFFERENCE);
-            last = decide(Path.of(line), Files.exists(difference) ? last : null);
+            try {
+                last = decide(Path.of(line), Files.exists(difference) ? last : null);
+            } catch (Watchdog.Stuck e) {
+                Files.writeString(Path.of(line, PROBLEM), String.valueOf(e.getMessage()));
+                break;
+            }
             if (last.difference().isPresent()) {
                 Files.writeString(difference, last.difference().get());
             }
             out.println(ENDED);
         }
-        System.exit(0); // Threads of the simulations are left.
+        Watchdog.exitJvm();
     }
 
     /** @param earlier the decisions to compare with; null if there are none */
@@ -193,6 +203,7 @@ final class SimulationWorker {
         var folder = new RunFolder(Path.of(name));
         TestPlan plan = folder.readPlan();
         Files.createDirectories(folder.nodes());
+        ProgramSimulation.current().watchdog().runBegins(plan.timeLimit().plus(plan.recoveryLimit()));
         var execution = new RunExecution(plan, false, ClusterOptions.STANDARD, Optional.empty(), folder, event -> {
             if (event.index() == 0) {
                 ProgramSimulation.current().beginTrace();

@@ -7,6 +7,7 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.nio.channels.FileLock;
 import java.util.Timer;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,6 +32,8 @@ public final class JdkInternals {
     private static final MethodHandle TAKE_LIST;
     private static final MethodHandle CARRIER;
     private static final MethodHandle PARK;
+    private static final MethodHandle SEEK;
+    private static final MethodHandle FORGET_LOCK;
 
     static {
         try {
@@ -62,6 +65,12 @@ public final class JdkInternals {
                     .bindTo(here.findStatic(unsafe, "getUnsafe", MethodType.methodType(unsafe))
                             .asType(MethodType.methodType(Object.class))
                             .invokeExact());
+            Class<?> files = Class.forName("sun.nio.ch.UnixFileDispatcherImpl");
+            SEEK = MethodHandles.privateLookupIn(files, here)
+                    .findStatic(files, "seek0", MethodType.methodType(long.class, FileDescriptor.class, long.class));
+            Class<?> locks = Class.forName("sun.nio.ch.FileLockTable");
+            FORGET_LOCK = MethodHandles.privateLookupIn(locks, here)
+                    .findVirtual(locks, "remove", MethodType.methodType(void.class, FileLock.class));
         } catch (Throwable e) {
             throw new IllegalStateException(
                     "programs cannot be simulated on Java " + Runtime.version() + ", which differs from Java 25: " + e,
@@ -145,5 +154,19 @@ public final class JdkInternals {
     /** Returns the number that the kernel knows an open file by. */
     static int number(FileDescriptor file) {
         return (int) DESCRIPTOR.get(file);
+    }
+
+    /** Returns where the next write to an open file goes, unless it appends. */
+    static long position(FileDescriptor file) throws Throwable {
+        return (long) SEEK.invokeExact(file, -1L);
+    }
+
+    /** Takes a lock out of the JDK's table. Unlike closing its channel, this waits for no thread that uses the file. */
+    static void forgetLock(Object table, FileLock lock) {
+        try {
+            FORGET_LOCK.invoke(table, lock);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -1,8 +1,5 @@
 package io.ordeal.jvm.hook;
 
-import java.io.Closeable;
-import java.io.FileDescriptor;
-import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -260,34 +257,12 @@ public final class Machine {
 
     // Files
 
-    /** Something is about to be written. */
-    public static void writing(FileDescriptor file, long position, long length) throws IOException {
-        Simulator inside = insideProgram();
-        if (inside != null) {
-            inside.writing(JdkInternals.number(file), position, length);
-        }
+    /** Returns whether a call of the file system has to go to {@link FileCalls}. */
+    public static boolean simulatesFiles() {
+        return insideProgram() != null && !FileCalls.isInDisks();
     }
 
-    public static void opening(String file, boolean append) throws IOException {
-        Simulator inside = insideProgram();
-        if (inside != null) {
-            inside.opening(file, append);
-        }
-    }
-
-    /** Syncs a file in place of the machine, which would take long. Returns whether it did. */
-    public static boolean sync(FileDescriptor file) throws IOException {
-        Simulator inside = insideProgram();
-        if (inside != null) {
-            inside.sync(JdkInternals.number(file));
-        }
-        return inside != null;
-    }
-
-    public static void locking(Closeable file) {
-        Simulator inside = insideProgram();
-        if (inside != null) {
-            inside.locking(file);
-        }
+    static Disks disks() {
+        return required().disks();
     }
 }

@@ -1,7 +1,5 @@
 package io.ordeal.jvm.hook;
 
-import java.io.Closeable;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -62,19 +60,5 @@ public interface Simulator {
     /** Returns the common pool of the process that runs. */
     ForkJoinPool commonPool();
 
-    /**
-     * A file is about to be written or cut.
-     *
-     * @param position -1 for the current one
-     */
-    void writing(int descriptor, long position, long length) throws IOException;
-
-    /** A file is about to be opened for writing. */
-    void opening(String file, boolean append) throws IOException;
-
-    /** Syncs a file. */
-    void sync(int descriptor) throws IOException;
-
-    /** A file is about to be locked. */
-    void locking(Closeable file);
+    Disks disks();
 }

@@ -40,6 +40,7 @@ public final class ClassRewriter {
     static final ClassDesc PROGRAM_THREAD = ClassDesc.of("io.ordeal.jvm.hook.ProgramThread");
     private static final ClassDesc PROCESS = ClassDesc.of("io.ordeal.jvm.machine.ProcessCalls");
     private static final ClassDesc DRIVERS = ClassDesc.of("io.ordeal.jvm.machine.ProcessDrivers");
+    private static final ClassDesc NATIVE_CODE = ClassDesc.of("io.ordeal.jvm.machine.NativeCode");
     private static final String THREAD = "java/lang/Thread";
     private static final String SYSTEM = "java/lang/System";
 
@@ -85,11 +86,14 @@ public final class ClassRewriter {
                     "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;",
                     PROCESS));
 
-    private static final Set<String> LOADING = Set.of(
-            "java/lang/System.load",
-            "java/lang/System.loadLibrary",
-            "java/lang/Runtime.load",
-            "java/lang/Runtime.loadLibrary");
+    /** Calls whose last argument names native code, and the method of {@code NativeCode} that is told that name first. */
+    private static final Map<String, String> LOADING = Map.of(
+            "java/lang/System.load", "loading",
+            "java/lang/System.loadLibrary", "loading",
+            "java/lang/Runtime.load", "loading",
+            "java/lang/Runtime.loadLibrary", "loading",
+            "java/lang/foreign/SymbolLookup.find", "lookingUp",
+            "java/lang/foreign/SymbolLookup.findOrThrow", "lookingUp");
 
     private final ClassFile classFile;
     private final boolean threads;
@@ -213,9 +217,11 @@ public final class ClassRewriter {
 
     /** Whether a program loads native code, whose name is on the stack then. */
     private boolean loadsLibrary(InvokeInstruction call) {
-        return program
-                && LOADING.contains(
-                        call.owner().asInternalName() + "." + call.name().stringValue());
+        return program && LOADING.containsKey(name(call));
+    }
+
+    private static String name(InvokeInstruction call) {
+        return call.owner().asInternalName() + "." + call.name().stringValue();
     }
 
     private void replace(CodeBuilder code, CodeElement element) {
@@ -223,7 +229,10 @@ public final class ClassRewriter {
             case InvokeInstruction call
             when loadsLibrary(call) ->
                 code.dup()
-                        .invokestatic(PROCESS, "requireHarmless", MethodTypeDesc.ofDescriptor("(Ljava/lang/String;)V"))
+                        .invokestatic(
+                                NATIVE_CODE,
+                                Objects.requireNonNull(LOADING.get(name(call))),
+                                MethodTypeDesc.ofDescriptor("(Ljava/lang/String;)V"))
                         .with(call);
             case InvokeInstruction call
             when target(call) != null -> {

@@ -45,8 +45,19 @@ final class JdkPatcher {
     private static final ClassDesc VIRTUAL_THREAD = ClassDesc.of("java.lang.VirtualThread");
     private static final String HOOKS = "io/ordeal/jvm/hook/";
 
-    private static final List<String> HOOK_CLASSES =
-            List.of("Machine", "Simulator", "Interfaces", "JdkInternals", "ProgramThread", "ProgramThread$Body");
+    /** The classes that become a part of {@code java.base}. */
+    static final List<String> HOOK_CLASSES = List.of(
+            "Machine",
+            "Simulator",
+            "Interfaces",
+            "JdkInternals",
+            "ProgramThread",
+            "ProgramThread$Body",
+            "Disks",
+            "Disks$Call",
+            "Disks$Mode",
+            "FileCalls",
+            "FileCalls$Work");
 
     /** The classes of {@code java.base} that make threads for code of programs. Its other threads stay what they are. */
     private static final Set<String> THREADS = Set.of(
@@ -208,6 +219,8 @@ final class JdkPatcher {
     private final ClassRewriter calls = ClassRewriter.ofJdk(false);
     private final ClassRewriter callsAndThreads = ClassRewriter.ofJdk(true);
 
+    private final FileHooks files = new FileHooks();
+
     private JdkPatcher() {}
 
     /**
@@ -220,6 +233,7 @@ final class JdkPatcher {
         for (String module : MODULES) {
             patcher.patch(module, folder.resolve(module));
         }
+        patcher.files.requireAllReplaced();
         for (String hook : HOOK_CLASSES) {
             patcher.writeHook(hook, folder.resolve(MODULES.getFirst()));
         }
@@ -282,7 +296,7 @@ final class JdkPatcher {
         if (name.equals("java/net/NetworkInterface")) {
             bytes = interfaces(bytes);
         }
-        bytes = commonPools(bytes);
+        bytes = transform(commonPools(bytes), FileHooks::concerns, files::replace);
         Map<String, Consumer<CodeBuilder>> starts =
                 STARTS.getOrDefault(name, FileHooks.STARTS.getOrDefault(name, Map.of()));
         for (var start : starts.entrySet()) {

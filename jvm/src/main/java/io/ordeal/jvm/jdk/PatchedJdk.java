@@ -27,15 +27,10 @@ public record PatchedJdk(Path folder) {
     private static final String OURS = "ordeal.";
 
     /** Classes that decide what is patched, and how. */
-    private static final List<String> PARTS = List.of(
-            "jdk/JdkPatcher",
-            "jdk/FileHooks",
-            "jdk/ClassRewriter",
-            "hook/Machine",
-            "hook/Simulator",
-            "hook/Interfaces",
-            "hook/JdkInternals",
-            "hook/ProgramThread");
+    private static final List<String> PARTS = Stream.concat(
+                    Stream.of("jdk/JdkPatcher", "jdk/FileHooks", "jdk/ClassRewriter"),
+                    JdkPatcher.HOOK_CLASSES.stream().map(name -> "hook/" + name))
+            .toList();
 
     /**
      * Returns the patched classes of this JVM's JDK, and makes them if need be, which takes some seconds.

@@ -2,8 +2,9 @@ package io.ordeal.jvm.machine;
 
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Properties;
-import java.util.regex.Pattern;
+import java.util.concurrent.locks.LockSupport;
 import javax.management.MBeanServer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,43 +13,46 @@ public final class ProcessCalls {
 
     private ProcessCalls() {}
 
-    /** Parts of the names of libraries that use the network, files or threads of the machine. */
-    private static final Pattern PAST_SIMULATION = Pattern.compile("netty|epoll|kqueue|uring|rocksdb|artemis");
-
-    /** @throws UnsatisfiedLinkError if a library would go past the simulation; many programs can do without it */
-    public static void requireHarmless(String library) {
-        if (PAST_SIMULATION.matcher(library).find()) {
-            throw new UnsatisfiedLinkError("native code cannot be simulated: " + library);
-        }
-    }
-
     private static SimulatedProcess process() {
         return ProgramSimulation.current().running();
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
     public static void exit(int status) {
         ProgramSimulation.current().exit(process(), status);
-        Thread.yield(); // It never comes back from there.
+        waitForEver();
     }
 
     public static void exit(Runtime runtime, int status) {
         exit(status);
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // As above.
     public static void halt(Runtime runtime, int status) {
         process().exits(status);
         ProgramSimulation.current().kill(process());
-        Thread.yield();
+        waitForEver();
+    }
+
+    /** Other threads go on while the shutdown hooks run, and may interrupt or unpark this one. */
+    private static void waitForEver() {
+        while (true) {
+            var _ = Thread.interrupted();
+            LockSupport.park();
+        }
     }
 
     public static void addShutdownHook(Runtime runtime, Thread hook) {
-        process().hooks().add(hook);
+        hooks().add(hook);
     }
 
     public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
-        return process().hooks().remove(hook);
+        return hooks().remove(hook);
+    }
+
+    private static List<Thread> hooks() {
+        if (process().isExiting()) {
+            throw new IllegalStateException("Shutdown in progress");
+        }
+        return process().hooks();
     }
 
     public static void setDefaultUncaughtExceptionHandler(Thread.@Nullable UncaughtExceptionHandler handler) {

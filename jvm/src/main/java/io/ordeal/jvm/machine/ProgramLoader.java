@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.disk.HostDisk;
 import io.ordeal.jvm.jdk.ClassRewriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Loads the classes of a program for one process: rewritten, and with static fields of their own. */
 public final class ProgramLoader extends URLClassLoader {
 
-    private static final String SHARED = ProgramLoader.class.getPackageName() + ".";
+    private static final List<String> SHARED =
+            List.of(ProgramLoader.class.getPackageName() + ".", HostDisk.class.getPackageName() + ".");
 
     /** The rewritten classes of each class path, since many processes load them. */
     private static final Map<List<Path>, Map<String, byte[]>> REWRITTEN = new HashMap<>();
@@ -54,7 +56,7 @@ public final class ProgramLoader extends URLClassLoader {
     /** The simulation itself exists once. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        return name.startsWith(SHARED)
+        return SHARED.stream().anyMatch(name::startsWith)
                 ? Class.forName(name, true, ProgramLoader.class.getClassLoader())
                 : super.loadClass(name, resolve);
     }

@@ -1,11 +1,11 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.Disks;
 import io.ordeal.jvm.hook.JdkInternals;
 import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.Simulator;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -52,9 +52,6 @@ public final class ProgramSimulation implements Simulator {
     /** A thread that reads the clock more often than this before it waits, waits for a certain time. */
     private static final int FREE_READINGS = 1000;
 
-    /** Real time after which a thread that does not wait counts as one that never will. */
-    private static final int STUCK_SECONDS = 30;
-
     /** In a simulation that looks for races, one in so many slices ends after a few steps, wherever the thread is. */
     private static final int RARE = 4;
 
@@ -66,6 +63,7 @@ public final class ProgramSimulation implements Simulator {
     private final Decisions decisions;
     private final VirtualNetwork network = new VirtualNetwork(this);
     private final VirtualDisk disk;
+    private final Watchdog watchdog;
     private final Path logs;
     private final SortedMap<String, ProcessClock> clocks = new TreeMap<>();
     private final List<Slice> ready = new ArrayList<>();
@@ -77,7 +75,8 @@ public final class ProgramSimulation implements Simulator {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private volatile @Nullable Thread carrier;
     private volatile boolean over;
-    private volatile long slices;
+    private long slices;
+    private @Nullable SimulatedProcess first;
     private String left = "";
     private @Nullable Slice running;
     private long now;
@@ -95,6 +94,7 @@ public final class ProgramSimulation implements Simulator {
         this.random = new Random(seed);
         this.races = random.nextBoolean();
         this.disk = new VirtualDisk(this, folder);
+        this.watchdog = new Watchdog(seed);
         this.logs = logs;
         this.decisions = new Decisions(earlier);
     }
@@ -110,11 +110,16 @@ public final class ProgramSimulation implements Simulator {
         return current != null;
     }
 
-    /** Runs code on a host until it returns, whatever other threads and processes do then. */
+    /**
+     * Runs code on a host until it returns, whatever other threads and processes do then.
+     *
+     * @throws Watchdog.Stuck if it never will
+     */
     public void run(String host, Runnable program) throws InterruptedException {
         current = this;
         ProcessOutput.install();
         SimulatedProcess process = process(host);
+        first = process;
         provideNetwork(host);
         Machine.install(this);
         carry(() -> start(process, "main", () -> {
@@ -125,7 +130,8 @@ public final class ProgramSimulation implements Simulator {
             }
         }));
         try {
-            awaitEnd(process);
+            awaitEnd();
+            disk.close();
         } finally {
             over = true;
             Machine.install(null);
@@ -143,24 +149,25 @@ public final class ProgramSimulation implements Simulator {
         }
     }
 
-    private void awaitEnd(SimulatedProcess first) throws InterruptedException {
-        long before = -1;
+    private void awaitEnd() throws InterruptedException {
         while (true) {
             try {
-                ended.get(STUCK_SECONDS, TimeUnit.SECONDS);
+                ended.get(Watchdog.PERIOD.toSeconds(), TimeUnit.SECONDS);
                 return;
             } catch (TimeoutException e) {
-                Slice slice = running;
-                if (before == slices && slice != null && slice.process() != first) {
-                    throw new IllegalStateException(
-                            "A thread of %s has not waited for anything in %s s, so that no other can run:\n%s"
-                                    .formatted(slice.process(), STUCK_SECONDS, ProcessTrace.describe(slice.thread())));
-                }
-                before = slices;
+                watchdog.look(Optional.ofNullable(running).map(Slice::process).filter(node -> node != first))
+                        .ifPresent(this::giveUp);
             } catch (ExecutionException e) {
-                throw new IllegalStateException(e.getCause());
+                throw e.getCause() instanceof Watchdog.Stuck stuck ? stuck : new IllegalStateException(e.getCause());
             }
         }
+    }
+
+    /** Ends the simulation with the stacks of the thread that ran last, and of the test. */
+    private void giveUp(String why) {
+        var threads = new ArrayList<>(Objects.requireNonNull(first).threads());
+        Optional.ofNullable(running).map(Slice::thread).filter(Thread::isAlive).ifPresent(threads::addFirst);
+        throw watchdog.giveUp(why, threads);
     }
 
     /** Lets a new thread of the JVM run all threads, until it hands over to another one. */
@@ -217,27 +224,22 @@ public final class ProgramSimulation implements Simulator {
         decided(process, 1, "process", () -> "ends");
         process.end();
         network.ended(process);
+        disk.processEnded(process.host());
     }
 
-    /** Lets a process run its shutdown hooks, and ends it. */
+    /** Lets a process run its shutdown hooks, and ends it. Nothing happens if it has begun to do so. */
     public void exit(SimulatedProcess process, int status) {
+        if (process.isExiting()) {
+            return;
+        }
         decided(process, 2, "process", () -> "exits with " + status);
         process.exits(status);
         if (process.hooks().isEmpty()) {
             kill(process);
             return;
         }
-        List<Thread> hooks = List.copyOf(process.hooks());
-        process.hooks().clear();
         start(process, "shutdown", () -> {
-            hooks.forEach(Thread::start);
-            try {
-                for (Thread hook : hooks) {
-                    hook.join();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            process.runHooks();
             kill(process);
         });
     }
@@ -275,19 +277,28 @@ public final class ProgramSimulation implements Simulator {
         return disk;
     }
 
+    public Watchdog watchdog() {
+        return watchdog;
+    }
+
     public Decisions decisions() {
         return decisions;
     }
 
     // Scheduling
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // There is one carrier at a time.
     private void step() {
         if (!atMonitors.isEmpty()) {
             unblock();
         }
         timers.runUntil(now);
+        if (first != null && first.isOver()) {
+            giveUp("The test has ended its own process");
+        }
         if (ready.isEmpty()) {
+            if (timers.isEmpty()) {
+                giveUp("No thread can go on, and none waits for a time");
+            }
             now = Math.max(now, timers.next());
             return;
         }
@@ -295,7 +306,7 @@ public final class ProgramSimulation implements Simulator {
         if (!slice.process().admits(slice)) {
             return;
         }
-        slices++;
+        watchdog.passed(now, ++slices).ifPresent(this::giveUp);
         readings = 0;
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
@@ -345,7 +356,7 @@ public final class ProgramSimulation implements Simulator {
             process.uncaught(thread, thrown);
         }
         if (process.ended(thread)) {
-            exit(process, 0);
+            exit(process, process.statusOfMain());
         }
     }
 
@@ -390,11 +401,16 @@ public final class ProgramSimulation implements Simulator {
         return timers.add(now + Math.clamp(real, 0, Long.MAX_VALUE - now), action);
     }
 
-    /** Lets the running thread wait, whatever the clock of its process says. */
+    /** Lets the running thread wait, whatever the clock of its process says. An interrupt does not end the wait. */
     public void sleep(long nanos) {
         long until = now + nanos;
+        boolean interrupted = false;
         while (now < until) {
+            interrupted |= Thread.interrupted();
             LockSupport.parkNanos(until - now);
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -476,22 +492,7 @@ public final class ProgramSimulation implements Simulator {
     }
 
     @Override
-    public void writing(int descriptor, long position, long length) throws IOException {
-        disk.writing(descriptor, position, length);
-    }
-
-    @Override
-    public void opening(String file, boolean append) throws IOException {
-        disk.opening(file, append);
-    }
-
-    @Override
-    public void sync(int descriptor) throws IOException {
-        disk.sync(descriptor);
-    }
-
-    @Override
-    public void locking(Closeable file) {
-        running().locked(file);
+    public Disks disks() {
+        return disk.calls();
     }
 }

@@ -1,7 +1,6 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.ProgramThread;
-import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,7 +11,10 @@ import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
@@ -28,10 +30,20 @@ public final class SimulatedProcess implements Executor {
 
     private static final int COMMON_POOL = 3;
 
+    /** How many causes of an exception are followed; they may form a cycle. */
+    private static final int CAUSES = 20;
+
     private final String host;
     private final Properties properties = new Properties();
     private final PrintStream output;
-    private final List<Closeable> locks = new ArrayList<>();
+    private final FileOutputStream log;
+
+    /** What releases its locks on files. */
+    private final List<Runnable> locks = new ArrayList<>();
+
+    /** Its threads that have begun and not ended, by their numbers. */
+    private final Map<Long, Thread> alive = new ConcurrentSkipListMap<>();
+
     private final List<Driver> drivers = new ArrayList<>();
     private final List<Thread> hooks = new ArrayList<>();
     private final BitSet openedPorts = new BitSet();
@@ -48,6 +60,8 @@ public final class SimulatedProcess implements Executor {
     private int threads;
 
     private int status;
+    private @Nullable String lastException;
+    private boolean exiting;
     private boolean over;
     private boolean paused;
 
@@ -77,7 +91,8 @@ public final class SimulatedProcess implements Executor {
         this.clock = clock;
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            this.output = new PrintStream(new FileOutputStream(log.toFile(), true), true);
+            this.log = new FileOutputStream(log.toFile(), true);
+            this.output = new PrintStream(this.log, true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,14 +119,37 @@ public final class SimulatedProcess implements Executor {
         return output;
     }
 
-    /** Remembers the status with which it ends by itself. */
+    /** It begins to end by itself, or because it was asked to. */
     void exits(int with) {
         status = with;
+        exiting = true;
+    }
+
+    boolean isExiting() {
+        return exiting;
+    }
+
+    /** Its method {@code main} has thrown something. It ends with status 1 once its other threads have. */
+    public void mainFailed(Throwable thrown) {
+        status = exiting ? status : 1;
+        uncaught(Thread.currentThread(), thrown);
     }
 
     /** Returns the status with which it has ended, or is about to; 0 if it was killed. */
     public int status() {
+        return exiting ? status : 0;
+    }
+
+    /** Returns the status with which it ends when its last thread does. */
+    int statusOfMain() {
         return status;
+    }
+
+    /** Returns how it has ended, with the last exception that none of its threads caught; empty if it runs or was killed. */
+    public Optional<String> howEnded() {
+        return over && exiting
+                ? Optional.of("exit code " + status + (lastException == null ? "" : ", " + lastException))
+                : Optional.empty();
     }
 
     /** Whether it has ended. */
@@ -150,9 +188,9 @@ public final class SimulatedProcess implements Executor {
         return own;
     }
 
-    /** Remembers a file that is locked, since the kernel unlocks it when the process ends. */
-    void locked(Closeable file) {
-        locks.add(file);
+    /** Remembers how to release a lock on a file, which the kernel does when the process ends. */
+    void locked(Runnable release) {
+        locks.add(release);
     }
 
     /** Returns its JDBC drivers. */
@@ -164,13 +202,26 @@ public final class SimulatedProcess implements Executor {
         return hooks;
     }
 
+    /** Runs its shutdown hooks, and waits for them. */
+    void runHooks() {
+        hooks.stream().filter(hook -> hook.getState() == Thread.State.NEW).forEach(Thread::start);
+        try {
+            for (Thread hook : hooks) {
+                hook.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Handles what no thread catches, unless the thread has a handler of its own. */
     void setUncaughtExceptionHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
         uncaught = handler;
     }
 
     /** Handles what a thread has thrown and not caught. */
-    public void uncaught(Thread thread, Throwable thrown) {
+    void uncaught(Thread thread, Throwable thrown) {
+        lastException = describe(thrown);
         Thread.UncaughtExceptionHandler own = thread.getUncaughtExceptionHandler();
         Thread.UncaughtExceptionHandler handler = own == null || own instanceof ThreadGroup ? uncaught : own;
         if (handler == null) {
@@ -181,27 +232,45 @@ public final class SimulatedProcess implements Executor {
         }
     }
 
+    /** Returns the first line of an exception, and of its deepest cause. */
+    private static String describe(Throwable thrown) {
+        Throwable cause = thrown;
+        for (int depth = 0; depth < CAUSES && cause.getCause() != null; depth++) {
+            cause = cause.getCause();
+        }
+        String first = thrown.toString().lines().findFirst().orElse("");
+        String deepest = cause.toString().lines().findFirst().orElse("");
+        return first.contains(deepest) ? first : first + ", caused by " + deepest;
+    }
+
     void begun(ProgramThread thread) {
         threads += thread.daemon ? 0 : 1;
+        alive.put(thread.threadId(), thread);
     }
 
     /** Returns whether it was the last thread for which the process has lived. */
     boolean ended(ProgramThread thread) {
+        alive.remove(thread.threadId());
         return !thread.daemon && --threads == 0 && !over;
     }
 
+    /** Returns its threads, oldest first. Any thread of the JVM may ask. */
+    List<Thread> threads() {
+        return List.copyOf(alive.values());
+    }
+
+    /** Takes no monitor that a thread of the process may hold, such as that of its output: none of them will go on. */
     void end() {
         over = true;
         stopped.clear();
-        output.close();
-        for (Closeable file : locks) {
-            try {
-                file.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        alive.clear();
+        locks.forEach(Runnable::run);
         locks.clear();
+        try {
+            log.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void pause() {

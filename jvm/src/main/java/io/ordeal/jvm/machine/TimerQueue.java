@@ -34,15 +34,12 @@ final class TimerQueue {
         }
     }
 
-    /**
-     * Returns the time of the first.
-     *
-     * @throws IllegalStateException if there is none
-     */
+    boolean isEmpty() {
+        return timers.isEmpty();
+    }
+
+    /** Returns the time of the first. There has to be one. */
     long next() {
-        if (timers.isEmpty()) {
-            throw new IllegalStateException("no thread can go on, and none waits for a time");
-        }
         return timers.element().due;
     }
 }

@@ -1,0 +1,61 @@
+package io.ordeal.jvm;
+
+import io.ordeal.jvm.disk.Losses;
+import io.ordeal.nemesis.fault.DiskLoss;
+import io.ordeal.nemesis.fault.PowerFailure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects what a power failure has undone, as the evidence of a kill has it. */
+final class KillLosses implements Losses {
+
+    private final Path folder;
+    private final List<DiskLoss> losses = new ArrayList<>();
+    private long unsyncedBytes;
+    private long lostBytes;
+
+    /** @param folder of the node; it differs from run to run, so the evidence calls it {@code $data} */
+    KillLosses(Path folder) {
+        this.folder = folder;
+    }
+
+    PowerFailure evidence() {
+        return new PowerFailure(unsyncedBytes, lostBytes, losses);
+    }
+
+    private String name(Path file) {
+        return Program.DATA + "/" + folder.relativize(file);
+    }
+
+    @Override
+    public void count(long unsynced, long lost) {
+        unsyncedBytes += unsynced;
+        lostBytes += lost;
+    }
+
+    @Override
+    public void length(Path file, long before, long after) {
+        losses.add(new DiskLoss.Length(name(file), before, after));
+    }
+
+    @Override
+    public void range(Path file, long offset, long length) {
+        losses.add(new DiskLoss.Range(name(file), offset, length));
+    }
+
+    @Override
+    public void creation(Path file) {
+        losses.add(new DiskLoss.Creation(name(file)));
+    }
+
+    @Override
+    public void deletion(Path file) {
+        losses.add(new DiskLoss.Deletion(name(file)));
+    }
+
+    @Override
+    public void rename(Path from, Path to) {
+        losses.add(new DiskLoss.Rename(name(from), name(to)));
+    }
+}

@@ -1,0 +1,163 @@
+package io.ordeal.jvm.disk;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.ordeal.jvm.hook.Disks.Call;
+import io.ordeal.jvm.hook.Disks.Mode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** The disk of one host: all that is below one real folder. Paths are real ones, without symbolic links before their last name. */
+public final class HostDisk {
+
+    private final Path root;
+    private final Journal journal = new Journal();
+    private final Names names;
+
+    /** The files that programs have opened, by the keys of their real inodes. */
+    private final Map<Object, DiskFile> files = new LinkedHashMap<>();
+
+    private boolean canLosePower = true;
+
+    /** A file with one of its names. */
+    private record Found(Path path, long length) {}
+
+    /** @param attic a folder of its own beside the root, for deleted files that may come back */
+    public HostDisk(Path root, Path attic) {
+        this.root = root;
+        this.names = new Names(root, attic, journal, files::remove);
+    }
+
+    /**
+     * Sets the rules from now on. What was written while the power could not fail is durable.
+     *
+     * @param strictNames whether only a sync of a folder makes the names in it durable
+     */
+    public void expect(boolean powerFailures, boolean strictNames) throws IOException {
+        boolean could = canLosePower;
+        canLosePower = powerFailures;
+        journal.setStrict(strictNames);
+        if (powerFailures && !could) {
+            makeDurable();
+        }
+    }
+
+    /** Takes all that is on the disk for durable. */
+    public void makeDurable() throws IOException {
+        journal.commitAll();
+        for (DiskFile file : files.values()) {
+            file.makeDurable();
+        }
+    }
+
+    private static BasicFileAttributes attributes(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
+    }
+
+    private DiskFile file(BasicFileAttributes attributes) {
+        return files.computeIfAbsent(attributes.fileKey(), _ -> new DiskFile(journal, () -> canLosePower));
+    }
+
+    /** Takes note of a new name. */
+    public void created(Path path) throws IOException {
+        BasicFileAttributes attributes = attributes(path);
+        if (attributes.isRegularFile() && Files.getAttribute(path, "unix:nlink").equals(1)) {
+            files.remove(attributes.fileKey()); // The real file system uses keys again.
+        }
+        names.created(path);
+    }
+
+    /** Takes note that a program has opened a path. Returns nothing if it is neither a file nor a folder. */
+    public Optional<OpenFile> opened(Path path, Mode mode) throws IOException {
+        BasicFileAttributes attributes = attributes(path);
+        if (attributes.isDirectory()) {
+            return Optional.of(new OpenFile(names.folder(path), mode, journal));
+        }
+        if (!attributes.isRegularFile()) {
+            return Optional.empty();
+        }
+        DiskFile file = file(attributes);
+        if (mode.writes()) {
+            file.content().open(path);
+        }
+        return Optional.of(new OpenFile(file, mode, journal));
+    }
+
+    /** Makes a call that empties a file, and returns its result. */
+    public long truncate(Path path, Call call) throws Throwable {
+        DiskFile file = file(attributes(path));
+        file.content().open(path);
+        try {
+            return file.resize(0, call);
+        } finally {
+            file.content().release();
+        }
+    }
+
+    public long delete(Path path, Call call) throws Throwable {
+        return names.delete(path, call);
+    }
+
+    public long rename(Path from, Path to, Call call) throws Throwable {
+        return names.rename(from, to, call);
+    }
+
+    /** Prepares for a rename that moves a name to this disk or away from it. That cannot be undone, so all earlier changes of names become durable. */
+    public void crossing(Path path) throws IOException {
+        journal.commitAll();
+        names.forget(path);
+    }
+
+    /** The process of the host has ended. Its unsynced writes stay in the cache. */
+    public void processEnded() throws IOException {
+        for (DiskFile file : files.values()) {
+            file.processEnded();
+        }
+    }
+
+    /** Lets the power fail, after the process has ended. What survives is durable. */
+    public void losePower(Random random, Losses losses) throws IOException {
+        List<DiskFile> dirty = files.values().stream().filter(DiskFile::isDirty).toList();
+        Map<Object, Found> before = findDirtyFiles();
+        var unsynced = new LinkedHashMap<Object, Long>();
+        before.forEach((key, found) -> unsynced.put(key, dirtyFile(key).unsyncedBytes(found.length)));
+        var survival = new Survival(random, dirty);
+        journal.lose(survival, losses);
+        for (var entry : findDirtyFiles().entrySet()) {
+            Found now = entry.getValue();
+            Path known = before.getOrDefault(entry.getKey(), now).path;
+            long bytes = Optional.ofNullable(unsynced.remove(entry.getKey())).orElse(0L);
+            dirtyFile(entry.getKey()).lose(now.path, survival, new LostRanges(known, now.length, bytes, losses));
+        }
+        // The others have lost their names, or had only a new length, which has survived.
+        unsynced.forEach((key, bytes) -> losses.count(bytes, dirtyFile(key).isDirty() ? bytes : 0));
+        makeDurable();
+    }
+
+    private DiskFile dirtyFile(Object key) {
+        return Optional.ofNullable(files.get(key)).orElseThrow();
+    }
+
+    /** Returns the dirty files that have a name, in the order of these names. */
+    private Map<Object, Found> findDirtyFiles() throws IOException {
+        var found = new LinkedHashMap<Object, Found>();
+        try (Stream<Path> all = Files.isDirectory(root) ? Files.walk(root) : Stream.empty()) {
+            for (Path path : all.sorted().toList()) {
+                BasicFileAttributes attributes = attributes(path);
+                DiskFile file = files.get(attributes.fileKey());
+                if (attributes.isRegularFile() && file != null && file.isDirty()) {
+                    found.putIfAbsent(attributes.fileKey(), new Found(path, attributes.size()));
+                }
+            }
+        }
+        return found;
+    }
+}

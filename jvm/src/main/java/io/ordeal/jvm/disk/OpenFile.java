@@ -1,0 +1,106 @@
+package io.ordeal.jvm.disk;
+
+import io.ordeal.jvm.hook.Disks.Call;
+import io.ordeal.jvm.hook.Disks.Mode;
+import java.io.IOException;
+
+/** A file or folder that a program has opened. */
+public final class OpenFile {
+
+    private final Inode inode;
+    private final Mode mode;
+    private final Journal journal;
+
+    /** How many failed syncs of the file it knows of. As on Linux, each descriptor that was open reports a failure once. */
+    private long reported;
+
+    OpenFile(Inode inode, Mode mode, Journal journal) {
+        this.inode = inode;
+        this.mode = mode;
+        this.journal = journal;
+        this.reported = failures();
+    }
+
+    private long failures() {
+        return inode instanceof DiskFile file ? file.failures() : 0;
+    }
+
+    private DiskFile file() {
+        return (DiskFile) inode;
+    }
+
+    public Mode mode() {
+        return mode;
+    }
+
+    /** Returns the length of a file that is open for writing. */
+    public long length() throws IOException {
+        return file().content().length();
+    }
+
+    /** Makes a call that writes at most {@code limit} bytes, and returns its result. */
+    public long write(long position, long limit, Call call) throws Throwable {
+        return file().write(position, limit, call);
+    }
+
+    /** Makes a call that sets the length, and returns its result. */
+    public long resize(long length, Call call) throws Throwable {
+        return file().resize(length, call);
+    }
+
+    /** Takes note that the program can write a range through memory. */
+    public void map(long from, long to) throws IOException {
+        file().map(from, to);
+    }
+
+    /** Begins a sync of a range. It covers what has been written until now. */
+    public Sync beginSync(long from, long to) throws IOException {
+        if (inode instanceof DiskFile file) {
+            file.findMappedWrites(from, to);
+        }
+        return new Sync(from, to, journal.tick(), reported);
+    }
+
+    public void close() throws IOException {
+        if (mode.writes()) {
+            file().content().release();
+        }
+    }
+
+    /** A sync that has been called and has not returned. */
+    public final class Sync {
+
+        private final long from;
+        private final long to;
+        private final long called;
+        private final long knownFailures;
+
+        private Sync(long from, long to, long called, long knownFailures) {
+            this.from = from;
+            this.to = to;
+            this.called = called;
+            this.knownFailures = knownFailures;
+        }
+
+        /** Makes what it covers durable. Returns false instead if it has to report the failure of another sync. */
+        public boolean complete() throws IOException {
+            reported = failures();
+            if (knownFailures != reported) {
+                return false;
+            }
+            journal.sync(inode, called);
+            if (inode instanceof DiskFile file) {
+                file.sync(from, to, called);
+            }
+            return true;
+        }
+
+        /** Lets it fail. A later sync does not write its data. */
+        public void fail() {
+            if (inode instanceof DiskFile file) {
+                file.fail(from, to, called);
+            }
+            reported = failures();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.ordeal.jvm.hook;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The disks of a simulation. They see each system call that changes a file or a name, and decide whether to make it. */
+public interface Disks {
+
+    /** A system call. One that has no result returns 1, and one that returns a boolean 1 or 0. */
+    @FunctionalInterface
+    interface Call {
+        long run() throws Throwable;
+    }
+
+    /**
+     * How a file is opened.
+     *
+     * @param synchronous whether each write is durable when it returns
+     */
+    record Mode(boolean writes, boolean truncates, boolean appends, boolean synchronous) {}
+
+    /** Opens a file or a folder. The call returns the descriptor. */
+    long open(Path path, Mode mode, Call call) throws Throwable;
+
+    /** Forgets a descriptor that is about to be closed. */
+    void close(int descriptor) throws IOException;
+
+    /** Returns whether a descriptor writes to a file on one of the disks. */
+    boolean writesFile(int descriptor);
+
+    /** Writes at most {@code length} bytes through such a descriptor. The call returns how many it has written. */
+    long write(int descriptor, long position, long length, Call call) throws Throwable;
+
+    /** Sets the length of a file. */
+    long resize(int descriptor, long length, Call call) throws Throwable;
+
+    /** Syncs a file or a folder in place of the machine, which would take long. */
+    void sync(int descriptor) throws IOException;
+
+    /** Takes note that a part of a file is now shared with the memory at an address. */
+    void mapped(int descriptor, long position, long length, long address, boolean writable) throws IOException;
+
+    /** Syncs the part of a file that is mapped at an address. */
+    void force(long address, long length) throws IOException;
+
+    /** Makes a folder, a link or an empty file. */
+    long create(Path path, Call call) throws Throwable;
+
+    long delete(Path path, Call call) throws Throwable;
+
+    long rename(Path from, Path to, Call call) throws Throwable;
+
+    /** Takes note of a lock on a file, with the action that releases it when its process ends. */
+    void locked(Runnable release);
+}

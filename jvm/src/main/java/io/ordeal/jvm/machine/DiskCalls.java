@@ -1,0 +1,262 @@
+package io.ordeal.jvm.machine;
+
+import io.ordeal.jvm.disk.HostDisk;
+import io.ordeal.jvm.disk.OpenFile;
+import io.ordeal.jvm.hook.Disks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Leads the system calls of programs to the disk that their path, descriptor or address belongs to. Files that are on no disk are left alone. */
+final class DiskCalls implements Disks {
+
+    private final ProgramSimulation simulation;
+    private final VirtualDisk disks;
+    private final Map<Integer, Descriptor> descriptors = new TreeMap<>();
+
+    /** By address. The collector decides when memory is unmapped, so an entry stays until its address is used again. */
+    private final NavigableMap<Long, Mapping> mappings = new TreeMap<>();
+
+    private final Set<String> written = new TreeSet<>();
+
+    /** A real path on the disk of a host. */
+    private record Place(String host, Path path) {}
+
+    /** @param place where the file was when it was opened */
+    private record Descriptor(Place place, OpenFile file) {}
+
+    private record Mapping(Descriptor descriptor, long position, long length) {}
+
+    DiskCalls(ProgramSimulation simulation, VirtualDisk disks) {
+        this.simulation = simulation;
+        this.disks = disks;
+    }
+
+    boolean hasWritten(String host) {
+        return written.contains(host);
+    }
+
+    private HostDisk disk(Place place) {
+        return disks.disk(place.host);
+    }
+
+    /** Returns the place of what a path leads to, if that exists and is on a disk. */
+    private Optional<Place> target(Path path) {
+        try {
+            Path real = path.toRealPath();
+            return disks.host(real).map(host -> new Place(host, real));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the place of the last name of a path, which need not exist, if its folder is on a disk. */
+    private Optional<Place> name(Path path) {
+        Path name = path.getFileName();
+        return Optional.ofNullable(path.toAbsolutePath().getParent())
+                .filter(_ -> name != null && !List.of("", ".", "..").contains(name.toString()))
+                .flatMap(this::target)
+                .filter(folder -> Files.isDirectory(folder.path))
+                .map(folder -> new Place(folder.host, folder.path.resolve(name)));
+    }
+
+    private String shown(Place place) {
+        String name = disks.of(place.host).relativize(place.path).toString();
+        return name.isEmpty() ? "." : name;
+    }
+
+    private void tell(String what, Place place) {
+        String text = what + " " + shown(place);
+        simulation.decided(simulation.running(), text.hashCode(), "file", () -> text);
+    }
+
+    // Names
+
+    @Override
+    public long create(Path path, Call call) throws Throwable {
+        long done = call.run();
+        Optional<Place> place = done == 0 ? Optional.empty() : name(path);
+        if (place.isPresent()) {
+            created(place.get());
+        }
+        return done;
+    }
+
+    private void created(Place place) throws IOException {
+        tell("creates", place);
+        disk(place).created(place.path);
+    }
+
+    @Override
+    public long delete(Path path, Call call) throws Throwable {
+        Optional<Place> place = name(path);
+        if (place.isEmpty()) {
+            return call.run();
+        }
+        tell("deletes", place.get());
+        return disk(place.get()).delete(place.get().path, call);
+    }
+
+    @Override
+    public long rename(Path from, Path to, Call call) throws Throwable {
+        Optional<Place> source = name(from);
+        Optional<Place> target = name(to);
+        if (source.isPresent() && source.map(Place::host).equals(target.map(Place::host))) {
+            tell("renames " + shown(source.get()) + " to", target.orElseThrow());
+            return disk(source.get()).rename(source.get().path, target.orElseThrow().path, call);
+        }
+        for (Optional<Place> end : List.of(source, target)) {
+            if (end.isPresent()) {
+                disk(end.get()).crossing(end.get().path);
+            }
+        }
+        return call.run();
+    }
+
+    // Descriptors
+
+    @Override
+    public long open(Path path, Mode mode, Call call) throws Throwable {
+        boolean creates = mode.writes() && !Files.exists(path);
+        Optional<Place> emptied =
+                mode.truncates() && Files.isRegularFile(path) ? target(path) : Optional.<Place>empty();
+        int descriptor =
+                (int) (emptied.isPresent() ? disk(emptied.get()).truncate(emptied.get().path, call) : call.run());
+        close(descriptor); // The JDK closes some folders unseen.
+        Optional<Place> found = target(path);
+        if (found.isPresent()) {
+            Place place = found.get();
+            if (creates) {
+                created(place);
+            } else if (emptied.isPresent()) {
+                tell("empties", place);
+            }
+            if (mode.writes()) {
+                written.add(place.host);
+            }
+            disk(place)
+                    .opened(place.path, mode)
+                    .ifPresent(file -> descriptors.put(descriptor, new Descriptor(place, file)));
+        }
+        return descriptor;
+    }
+
+    @Override
+    public void close(int descriptor) throws IOException {
+        Descriptor open = descriptors.remove(descriptor);
+        if (open != null) {
+            open.file.close();
+        }
+    }
+
+    /** Forgets all that is open on the disk of a host. */
+    void closeAll(String host) throws IOException {
+        for (var entry : new TreeMap<>(descriptors).entrySet()) {
+            if (entry.getValue().place.host.equals(host)) {
+                close(entry.getKey());
+            }
+        }
+        mappings.values().removeIf(mapping -> mapping.descriptor.place.host.equals(host));
+    }
+
+    @Override
+    public boolean writesFile(int descriptor) {
+        Descriptor open = descriptors.get(descriptor);
+        return open != null && open.file.mode().writes();
+    }
+
+    @Override
+    public long write(int descriptor, long position, long length, Call call) throws Throwable {
+        Descriptor open = Objects.requireNonNull(descriptors.get(descriptor));
+        if (length <= 0) {
+            return call.run();
+        }
+        tell(length == Long.MAX_VALUE ? "copies a file to" : "writes " + length + " bytes to", open.place);
+        disks.requireSpace(open.place.host);
+        long from = open.file.mode().appends() ? open.file.length() : position;
+        long count = open.file.write(from, length, call);
+        if (count > 0 && open.file.mode().synchronous()) {
+            sync(open, from, from + count);
+        }
+        return count;
+    }
+
+    @Override
+    public long resize(int descriptor, long length, Call call) throws Throwable {
+        if (!writesFile(descriptor) || length < 0) {
+            return call.run();
+        }
+        Descriptor open = Objects.requireNonNull(descriptors.get(descriptor));
+        tell("sets the length " + length + " of", open.place);
+        if (length > open.file.length()) {
+            disks.requireSpace(open.place.host);
+        }
+        long result = open.file.resize(length, call);
+        if (open.file.mode().synchronous()) {
+            sync(open, 0, 0);
+        }
+        return result;
+    }
+
+    @Override
+    public void sync(int descriptor) throws IOException {
+        Descriptor open = descriptors.get(descriptor);
+        if (open != null) {
+            sync(open, 0, Long.MAX_VALUE);
+        }
+    }
+
+    private void sync(Descriptor open, long from, long to) throws IOException {
+        tell("syncs", open.place);
+        OpenFile.Sync sync = open.file.beginSync(from, to);
+        if (!disks.awaitSync(open.place.host)) {
+            sync.fail();
+        } else if (sync.complete()) {
+            return;
+        }
+        throw new IOException("Input/output error");
+    }
+
+    @Override
+    public void locked(Runnable release) {
+        simulation.running().locked(release);
+    }
+
+    // Mapped memory
+
+    @Override
+    public void mapped(int descriptor, long position, long length, long address, boolean writable) throws IOException {
+        mapping(address).ifPresent(earlier -> mappings.remove(earlier.getKey()));
+        mappings.subMap(address, address + length).clear();
+        Descriptor open = descriptors.get(descriptor);
+        if (open != null) {
+            mappings.put(address, new Mapping(open, position, length));
+            if (writable) {
+                open.file.map(position, position + length);
+            }
+        }
+    }
+
+    private Optional<Map.Entry<Long, Mapping>> mapping(long address) {
+        return Optional.ofNullable(mappings.floorEntry(address))
+                .filter(entry -> address < entry.getKey() + entry.getValue().length);
+    }
+
+    @Override
+    public void force(long address, long length) throws IOException {
+        Optional<Map.Entry<Long, Mapping>> found = mapping(address);
+        if (found.isPresent()) {
+            Mapping mapping = found.get().getValue();
+            long from = mapping.position + address - found.get().getKey();
+            sync(mapping.descriptor, from, from + length);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.ordeal.jvm.machine;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What programs call before they use native code, which goes past the simulation. */
+public final class NativeCode {
+
+    /** Parts of the names of libraries that use the network, files or threads of the machine. */
+    private static final Pattern PAST_SIMULATION = Pattern.compile("netty|epoll|kqueue|uring|rocksdb|artemis");
+
+    /** Functions of the C library that make data durable. */
+    private static final List<String> SYNCS = List.of("fsync", "fdatasync", "msync", "syncfs");
+
+    /** Symbols of JNA and JNR, which call any function. */
+    private static final List<String> BRIDGES = List.of("Java_com_sun_jna_", "Java_com_kenai_jffi_");
+
+    private NativeCode() {}
+
+    /**
+     * A program loads a library, by its name or path.
+     *
+     * @throws UnsatisfiedLinkError if the library would go past the simulation; many programs can do without it
+     */
+    public static void loading(String library) {
+        if (PAST_SIMULATION.matcher(library).find()) {
+            throw new UnsatisfiedLinkError("native code cannot be simulated: " + library);
+        }
+        file(library)
+                .filter(NativeCode::canSync)
+                .ifPresent(file -> cannotSee("the native library " + file.getFileName()));
+    }
+
+    /** A program looks up a native function. */
+    public static void lookingUp(String function) {
+        if (function != null && (SYNCS.contains(function) || function.equals("sync"))) {
+            cannotSee("the native function " + function);
+        }
+    }
+
+    private static void cannotSee(String what) {
+        ProgramSimulation simulation = ProgramSimulation.current();
+        simulation.disk().cannotSee(simulation.running().host(), what + " can sync files unseen");
+    }
+
+    private static Optional<Path> file(String library) {
+        Stream<Path> candidates = library.contains(File.separator)
+                ? Stream.of(Path.of(library))
+                : Stream.of(System.getProperty("java.library.path", "").split(File.pathSeparator, -1))
+                        .map(folder -> Path.of(folder, System.mapLibraryName(library)));
+        return candidates.filter(Files::isRegularFile).findFirst();
+    }
+
+    /** A library has the names of the functions that it calls, each with a zero at its end. */
+    private static boolean canSync(Path library) {
+        try {
+            String bytes = Files.readString(library, ISO_8859_1);
+            return SYNCS.stream().anyMatch(name -> bytes.contains(name + "\0"))
+                    || BRIDGES.stream().anyMatch(bytes::contains);
+        } catch (IOException e) {
+            return false; // It cannot be loaded either.
+        }
+    }
+}

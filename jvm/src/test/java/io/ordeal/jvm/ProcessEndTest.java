@@ -1,0 +1,206 @@
+package io.ordeal.jvm;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.SimulatedProcess;
+import io.ordeal.nemesis.fault.DiskFault;
+import io.ordeal.nemesis.fault.DiskLoss;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.KillMode;
+import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.fault.Target;
+import io.ordeal.nemesis.topology.NodeName;
+import java.io.FileOutputStream;
+import java.lang.foreign.Linker;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** How processes end, and what that does to their files. */
+class ProcessEndTest {
+
+    @TestFactory
+    Stream<DynamicTest> ends() throws Exception {
+        return Conformance.simulated(Ends.class);
+    }
+
+    /** Does what its first argument says, in the folder of the second. */
+    static final class Node {
+
+        private Node() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Path log = Path.of(arguments[1], "log");
+            switch (arguments[0]) {
+                case "exit" -> exitTwice();
+                case "halt" -> Halting.touch();
+                case "throw" -> throw new IllegalStateException("cannot open", new ArithmeticException("bad page"));
+                case "append" -> Files.writeString(log, "x", APPEND);
+                case "lock" -> syncLocked(log);
+                case "interrupt" -> syncInterrupted(log);
+                case "print" -> System.out.printf("%s", new Slow());
+                case "native" -> Linker.nativeLinker().defaultLookup().findOrThrow("fsync");
+                default -> {}
+            }
+            System.out.println("goes on");
+            Thread.sleep(Duration.ofDays(1));
+        }
+
+        private static void exitTwice() {
+            Thread main = Thread.currentThread();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                main.interrupt();
+                Thread.ofPlatform().start(() -> System.exit(4));
+                LockSupport.parkNanos(10_000_000);
+                System.out.println("hook has ended");
+            }));
+            System.exit(3);
+        }
+
+        private static void syncLocked(Path log) throws Exception {
+            try (FileChannel channel = FileChannel.open(log, CREATE, APPEND)) {
+                Objects.requireNonNull(channel.tryLock());
+                System.out.println("locked");
+                while (true) {
+                    channel.force(true);
+                    Thread.sleep(1);
+                }
+            }
+        }
+
+        private static void syncInterrupted(Path log) throws Exception {
+            Thread.sleep(10);
+            try (var out = new FileOutputStream(log.toFile())) {
+                Thread.currentThread().interrupt();
+                out.getFD().sync();
+                System.out.println("interrupted " + Thread.interrupted());
+            }
+        }
+
+        /** A thread cannot leave its carrier in a static initializer. */
+        private static final class Halting {
+            static {
+                Runtime.getRuntime().halt(5);
+            }
+
+            static void touch() {}
+        }
+
+        /** Waits while its thread holds the monitor of the output. */
+        private static final class Slow {
+            @Override
+            public String toString() {
+                LockSupport.park();
+                return "slow";
+            }
+        }
+    }
+
+    static final class Ends {
+
+        private static final NodeName N1 = new NodeName("n1");
+        private static final Target NODE = Target.of(N1);
+
+        private @Nullable ProgramFaults faults;
+
+        private SimulatedProcess start(String what) throws InterruptedException {
+            Program program = Program.ofTest().main(Node.class, what, "$data").file("log", "given");
+            ProgramNodes nodes = ProgramNodes.start(new TreeMap<>(Map.of(N1, program)));
+            faults = new ProgramFaults(nodes);
+            faults.setKills(KillMode.POWER_FAILURE);
+            Thread.sleep(100);
+            return nodes.process(N1);
+        }
+
+        private NodeEffect inject(Fault fault) throws InterruptedException {
+            NodeEffect effect =
+                    Objects.requireNonNull(faults).inject(fault).nodes().get(N1);
+            Thread.sleep(100);
+            return Objects.requireNonNull(effect);
+        }
+
+        private static String output() {
+            return ProgramSimulation.current().output("n1");
+        }
+
+        private static Path log() {
+            return ProgramSimulation.current().disk().of("n1").resolve("log");
+        }
+
+        void exitNeverReturnsAndLetsHooksEnd() throws Exception {
+            assertThat(start("exit").howEnded()).contains("exit code 3");
+            assertThat(output()).isEqualTo("hook has ended\n");
+        }
+
+        void haltNeverReturns() throws Exception {
+            assertThat(start("halt").howEnded()).contains("exit code 5");
+            assertThat(output()).isEmpty();
+        }
+
+        void exceptionInMainGivesStatusOne() throws Exception {
+            assertThat(start("throw").howEnded())
+                    .contains(
+                            "exit code 1, java.lang.IllegalStateException: cannot open, caused by java.lang.ArithmeticException: bad page");
+        }
+
+        void killReleasesLockOfFileThatIsBeingSynced() throws Exception {
+            start("lock");
+            inject(new Fault.FailDisks(NODE, new DiskFault.Slow(Duration.ofSeconds(5))));
+            inject(new Fault.Kill(NODE));
+            inject(new Fault.Start(NODE));
+            assertThat(output()).isEqualTo("locked\nlocked\n");
+        }
+
+        void killDoesNotWaitForOutput() throws Exception {
+            SimulatedProcess process = start("print");
+            inject(new Fault.Kill(NODE));
+            assertThat(process.isOver()).isTrue();
+        }
+
+        void interruptedThreadCanSync() throws Exception {
+            start("interrupt");
+            assertThat(output()).isEqualTo("interrupted true\ngoes on\n");
+        }
+
+        void terminateLosesNothingButLeavesWritesUnsynced() throws Exception {
+            int losses = 0;
+            for (int i = 0; i < 10; i++) {
+                start("append");
+                assertThat(inject(new Fault.Terminate(NODE)).hasLostData()).isFalse();
+                assertThat(log()).hasContent("givenx");
+                NodeEffect kill = inject(new Fault.Kill(NODE));
+                assertThat(log()).hasContent(kill.hasLostData() ? "given" : "givenx");
+                if (kill.hasLostData()) {
+                    losses++;
+                    assertThat(kill.powerFailure().orElseThrow().losses())
+                            .containsExactly(new DiskLoss.Length("$data/log", 6, 5));
+                }
+            }
+            assertThat(losses).isGreaterThan(5);
+        }
+
+        void killLosesNothingIfNativeCodeCanSync() throws Exception {
+            start("native");
+            assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
+                    .contains("the native function fsync can sync files unseen");
+        }
+
+        void killSaysIfProgramHasNotUsedItsFolder() throws Exception {
+            start("nothing");
+            assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
+                    .contains("the program has written no file in $data");
+        }
+    }
+}
