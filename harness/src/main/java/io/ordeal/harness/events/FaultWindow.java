@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param injected when the injection had ended, so that the fault was in force for certain; empty if it never did
  * @param until when the fault was healed, or, if it needs no healing, injected; empty if that never happened. A node that was
  *     killed is healed when it accepts clients again
- * @param back when each node that was killed or terminated accepted clients again; empty for other faults
+ * @param back when each node that was killed or terminated accepted clients again, or each paused node was resumed;
+ *     empty for other faults
  */
 public record FaultWindow(
         NemesisEvent injection,
@@ -139,18 +140,30 @@ public record FaultWindow(
         boolean stillThere = heal.isEmpty()
                 || (candidate.fault() instanceof Fault.RestoreMembers
                         && !heal.map(NemesisEvent::tookEffect).orElse(false));
-        return injection.ended() && stillThere && injection.fault().healedBy().equals(Optional.of(candidate.fault()));
+        return injection.ended() && stillThere && injection.fault().healedBy().equals(Optional.of(forAll(candidate)));
+    }
+
+    /** Returns the same heal for all nodes; {@code start n3} and {@code resume n3} heal only some. */
+    private static Fault forAll(NemesisEvent heal) {
+        return switch (heal.fault()) {
+            case Fault.Start _ -> new Fault.Start();
+            case Fault.Resume _ -> new Fault.Resume();
+            default -> heal.fault();
+        };
     }
 
     /** @param pending healings that have not ended */
     private FaultWindow healed(NemesisEvent by, long time, List<Healing> pending) {
         var known = new TreeMap<>(back);
-        if (isStart(by)) {
+        boolean isByNode = isStart(by) || by.fault() instanceof Fault.Resume;
+        if (isByNode) {
             injection.affected().stream()
-                    .filter(node -> !known.containsKey(node) && hasStarted(node, by, pending))
+                    .filter(node -> !known.containsKey(node))
+                    .filter(node -> by.nodes().contains(node) || by.fault().equals(forAll(by)))
+                    .filter(node -> !isStart(by) || hasStarted(node, by, pending))
                     .forEach(node -> known.put(node, time - earlier(node, by)));
         }
-        boolean isOver = !isStart(by) || known.keySet().containsAll(injection.affected());
+        boolean isOver = !isByNode || known.keySet().containsAll(injection.affected());
         return new FaultWindow(
                 injection,
                 from,

@@ -4,12 +4,9 @@ import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
-import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.NodeEvent;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,11 +18,12 @@ import java.util.stream.Stream;
  * @param until when it was healed or replaced, or its process was killed, in nanoseconds since the run began; empty if that never
  *     happened. A node that was killed is back when it starts again
  */
-record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
+public record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
 
     /** Returns all of them in the order in which the faults began. */
-    static List<FaultOnNode> in(List<FaultWindow> faults, ClusterEvents events, History history) {
+    public static List<FaultOnNode> in(List<FaultWindow> faults, ClusterEvents events, History history) {
         var all = new ArrayList<FaultOnNode>();
+        var restarts = new Restarts(history, events);
         for (FaultWindow fault : faults) {
             switch (fault.injection().fault()) {
                 case Fault.OfMembers _ -> all.add(new FaultOnNode(fault, "", fault.injected()));
@@ -34,7 +32,7 @@ record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
                 case Fault.Kill _, Fault.Terminate _ ->
                     targets(fault)
                             .filter(node -> all.stream().noneMatch(other -> other.isDown(node, fault.from())))
-                            .map(node -> new FaultOnNode(fault, node, start(node, fault, events, history)))
+                            .map(node -> new FaultOnNode(fault, node, restarts.after(fault, node)))
                             .toList()
                             .forEach(all::add);
                 case Fault.Pause _, Fault.SkewClocks _, Fault.Upgrade _ ->
@@ -49,6 +47,10 @@ record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
 
     /** Returns when a fault was healed, or ended by a later one. */
     private static Optional<Long> end(FaultWindow fault, List<FaultWindow> faults, String node) {
+        Optional<Long> healed = Optional.of(node)
+                .filter(name -> !name.isEmpty())
+                .map(name -> fault.back().get(new NodeName(name)))
+                .or(fault::until);
         return faults.stream()
                 .filter(other ->
                         other.from() > fault.from() && !other.injection().hasFailed())
@@ -65,8 +67,8 @@ record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
                 })
                 .flatMap(other -> other.injected().stream())
                 .findFirst()
-                .filter(replaced -> replaced < fault.until().orElse(Long.MAX_VALUE))
-                .or(fault::until);
+                .filter(replaced -> replaced < healed.orElse(Long.MAX_VALUE))
+                .or(() -> healed);
     }
 
     boolean isKill() {
@@ -78,30 +80,6 @@ record FaultOnNode(FaultWindow fault, String node, Optional<Long> until) {
         NemesisEvent injection = fault.injection();
         return (injection.ended() ? injection.affected() : injection.nodes())
                 .stream().map(NodeName::value);
-    }
-
-    /**
-     * Returns the first start after the kill, which the heal does not prove: a node may refuse to start. One that logs no events is back
-     * with its first answer, if that comes before the heal has ended.
-     */
-    private static Optional<Long> start(String node, FaultWindow kill, ClusterEvents events, History history) {
-        List<NodeEvent> own = events.byNode().getOrDefault(node, List.of());
-        if (!own.isEmpty()) {
-            return own.stream()
-                    .filter(event -> event.is("started") && event.nanos() >= kill.from())
-                    .map(NodeEvent::nanos)
-                    .findFirst();
-        }
-        long killed = kill.injected().orElse(Long.MAX_VALUE);
-        Stream<Long> answers = history.operations().stream()
-                .filter(operation -> operation.outcome() == Outcome.OK
-                        && operation.invocation().time() > killed
-                        && history.responder(operation)
-                                .filter(responder -> responder.node().equals(node))
-                                .isPresent())
-                .map(operation -> operation.completion().orElseThrow().time());
-        return Stream.concat(Stream.ofNullable(kill.back().get(new NodeName(node))), answers)
-                .min(Comparator.naturalOrder());
     }
 
     /** Whether {@code other} is this node, and was down at a time. */

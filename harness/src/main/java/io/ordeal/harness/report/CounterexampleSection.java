@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Shows why a history is invalid: how far a linearization gets, and the operation that fits nowhere in it; or transactions each of which
@@ -21,6 +22,9 @@ import java.util.stream.Collectors;
 final class CounterexampleSection {
 
     private static final int MAX_PENDING = 4;
+
+    /** Of more cited operations, the first and the last ones are drawn. */
+    private static final int MAX_CITED = 30;
 
     /** More violations than this would push the timeline out of view. */
     private static final int MAX_LISTED = 3;
@@ -54,14 +58,46 @@ final class CounterexampleSection {
                         .filter(sentence -> !sentence.equalsIgnoreCase(violation.headline() + "."))
                         .map(sentence -> "<li>%s</li>\n".formatted(linked(sentence)))
                         .collect(joining("", "<ul class=\"explanation\">\n", "</ul>\n"))
-                + violation
-                        .counterexample()
-                        .map(example -> drawn(violation, example))
-                        .orElse("")
-                + violation
-                        .transactions()
-                        .map(found -> new TransactionDrawing(found).html())
-                        .orElse("");
+                + figure(violation);
+    }
+
+    private static String figure(ReportedViolation violation) {
+        return violation
+                .transactions()
+                .map(found -> new TransactionDrawing(found).html())
+                .or(() -> violation.counterexample().map(example -> drawn(violation, example)))
+                .orElseGet(() -> citedOnly(violation));
+    }
+
+    /** Draws the operations that an explanation cites, if there are several. */
+    private static String citedOnly(ReportedViolation violation) {
+        List<Operation> cited = drawable(violation);
+        return cited.size() < 2
+                ? ""
+                : """
+                <figure>
+                <div class="card scroll end">%s</div>
+                <figcaption>Each bar is an operation that the explanation cites, from its invocation to its completion. \
+                The red one contradicts the others.%s</figcaption>
+                </figure>
+                """.formatted(
+                                new StretchDrawing(cited.getLast(), List.of(), List.of(), cited).withoutOrder(),
+                                notDrawn(violation));
+    }
+
+    private static List<Operation> drawable(ReportedViolation violation) {
+        List<Operation> cited = violation.explanation().cited();
+        return cited.size() <= MAX_CITED
+                ? cited
+                : Stream.concat(
+                                cited.stream().limit(MAX_CITED / 2),
+                                cited.stream().skip(cited.size() - MAX_CITED / 2))
+                        .toList();
+    }
+
+    private static String notDrawn(ReportedViolation violation) {
+        int more = violation.explanation().cited().size() - MAX_CITED;
+        return more > 0 ? " The timeline has %s.".formatted(Count.of(more, "more cited operation")) : "";
     }
 
     /** Turns the numbers of events into buttons that show the operation in the timeline. */
@@ -72,10 +108,14 @@ final class CounterexampleSection {
 
     private static String drawn(ReportedViolation violation, Counterexample example) {
         if (example.attempts().isEmpty()) {
-            return "<p class=\"note\">A limit was reached before a linearization of the other operations was found.</p>\n";
+            return "<p class=\"note\">A limit was reached before a linearization of the other operations was found.</p>\n"
+                    + citedOnly(violation);
         }
-        List<LinearizationStep> steps = LinearizationStep.lastOf(
-                example.attempts().getFirst(), violation.model(), Set.copyOf(violation.cited()));
+        List<Operation> cited = drawable(violation);
+        List<LinearizationStep> steps = LinearizationStep.of(
+                example.attempts().getFirst(),
+                violation.model(),
+                cited.stream().map(Operation::invokedAt).collect(Collectors.toSet()));
         return """
                 <figure>
                 <div class="card scroll end">%s</div>
@@ -84,8 +124,8 @@ final class CounterexampleSection {
                 %s</ol></details></figcaption>
                 </figure>
                 """.formatted(
-                        new StretchDrawing(example.culprit(), steps, pending(example)).html(),
-                        caption(example),
+                        new StretchDrawing(example.culprit(), steps, pending(example), cited).withOrder(),
+                        caption(example) + notDrawn(violation),
                         steps.stream().map(CounterexampleSection::inWords).collect(joining()));
     }
 
@@ -115,15 +155,16 @@ final class CounterexampleSection {
                 : "In other orders the state is " + String.join(" or ", ends.subList(1, ends.size())) + ".";
         return text(String.format(
                 Locale.ROOT,
-                "Each bar is an operation, from its invocation to its completion. Dots show one order in which %,d operations can have taken"
-                        + " effect, with the state after each change. %s The red operation fits nowhere.",
+                "Each bar is an operation, from its invocation to its completion; the explanation cites the bold ones. Dots show one order"
+                        + " in which %,d operations can have taken effect, with the state after each change. %s The red operation fits nowhere.",
                 example.attempts().getFirst().order().size(),
                 others));
     }
 
     private static String inWords(LinearizationStep step) {
-        return "<li>%s%s</li>\n"
+        return "<li>%s%s%s</li>\n"
                 .formatted(
+                        step.skipped() > 0 ? "after %s, ".formatted(Count.of(step.skipped(), "more step")) : "",
                         text(LinearizabilityText.of(step.operation())),
                         step.after().map(state -> ": state " + text(state)).orElse(""));
     }

@@ -23,13 +23,14 @@ final class JepsenFaults {
      *
      * @param text the fault, or the name of the operation that began it
      * @param targets what it affected, or what that operation returned
-     * @param kind of a fault that the timeline knows, such as {@code kill}
      * @param until the end of the history if it was never ended
+     * @param stops the nodes that it killed or paused
      */
-    record Interval(String text, String targets, String kind, boolean effect, long from, long until) {
+    record Interval(
+            String text, String targets, boolean effect, long from, long until, List<FaultIntervals.Stop> stops) {
 
         Interval(String name, String value, long from, long until) {
-            this(Html.visible(name), OperationColumns.cut(value), "", true, from, until);
+            this(Html.visible(name), OperationColumns.cut(value), true, from, until, List.of());
         }
     }
 

@@ -7,10 +7,13 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -18,60 +21,85 @@ import java.util.stream.IntStream;
  *
  * @param before the state that it found; empty if it is not known
  * @param after the state that it left; empty if it is not known
+ * @param skipped how many operations that may have changed the state are left out between the step before and this one
  */
-record LinearizationStep(Operation operation, Optional<String> before, Optional<String> after) {
+record LinearizationStep(Operation operation, Optional<String> before, Optional<String> after, int skipped) {
 
-    /** Of a linearization, only the end is drawn. */
+    /** With more changes from the first cited operation on, those in the middle are left out. */
     private static final int MAX_STEPS = 10;
 
+    /** The changes among this many operations at the end are always shown. */
     private static final int MIN_STEPS = 4;
 
-    /** How far from the end the drawing may begin, in operations. */
-    private static final int MAX_LOOK_BACK = 60;
+    /** How many of the last changes are shown after others were left out. */
+    private static final int LAST_CHANGES = 2;
 
     /**
-     * Returns the end of a linearization, from the first operation on that is cited, without those that change nothing.
+     * Returns the steps to draw: all that are cited, however early they are, and the last ones that change the state.
      *
-     * @param cited event numbers of invocations that are shown nevertheless
+     * @param cited event numbers of invocations
      */
-    static List<LinearizationStep> lastOf(Counterexample.Attempt attempt, Optional<Model<?>> model, Set<Long> cited) {
+    static List<LinearizationStep> of(Counterexample.Attempt attempt, Optional<Model<?>> model, Set<Long> cited) {
         List<Operation> order = attempt.order();
         int size = order.size();
-        int from = IntStream.range(Math.max(0, size - MAX_LOOK_BACK), size)
-                .filter(i -> cited.contains(order.get(i).invocation().index()))
-                .findFirst()
-                .orElse(size);
-        int first = Math.max(0, Math.min(from, size - MIN_STEPS));
-        List<Optional<String>> states =
-                new ArrayList<>(model.map(known -> states(known, order, first)).orElse(List.of()));
-        if (states.isEmpty()) {
-            states.addAll(Collections.nCopies(size - first, Optional.empty()));
-            states.add(Optional.of(Edn.text(attempt.state())));
+        IntPredicate isCited = i -> cited.contains(order.get(i).invocation().index());
+        int first = Math.min(
+                IntStream.range(0, size).filter(isCited).findFirst().orElse(size), Math.max(0, size - MIN_STEPS));
+        Optional<BitSet> replayed = model.flatMap(known -> changes(known, order));
+        IntPredicate changes = i -> replayed.map(known -> known.get(i)).orElse(true);
+        int[] telling = IntStream.range(first, size).filter(changes.or(isCited)).toArray();
+        int[] shown = IntStream.range(0, telling.length)
+                .filter(n ->
+                        telling.length <= MAX_STEPS || n >= telling.length - LAST_CHANGES || isCited.test(telling[n]))
+                .map(n -> telling[n])
+                .toArray();
+        Map<Integer, String> states = model.filter(_ -> replayed.isPresent())
+                .map(known -> states(known, order, shown))
+                .orElseGet(() -> Map.of(size, Edn.text(attempt.state())));
+        var steps = new ArrayList<LinearizationStep>();
+        for (int n = 0; n < shown.length; n++) {
+            int i = shown[n];
+            steps.add(new LinearizationStep(
+                    order.get(i),
+                    Optional.ofNullable(states.get(i)),
+                    Optional.ofNullable(states.get(i + 1)),
+                    n == 0
+                            ? 0
+                            : (int) IntStream.range(shown[n - 1] + 1, i)
+                                    .filter(changes)
+                                    .count()));
         }
-        List<LinearizationStep> steps = IntStream.range(first, size)
-                .mapToObj(i -> new LinearizationStep(order.get(i), states.get(i - first), states.get(i - first + 1)))
-                .filter(step -> step.before().isEmpty()
-                        || !step.before().equals(step.after())
-                        || cited.contains(step.operation().invocation().index()))
-                .toList();
-        return steps.subList(Math.max(0, steps.size() - MAX_STEPS), steps.size());
+        return steps;
     }
 
-    /** Returns the states from the one before operation {@code from} on; nothing if the model begins in another state. */
-    private static <S> List<Optional<String>> states(Model<S> model, List<Operation> order, int from) {
-        var states = new ArrayList<Optional<String>>();
+    /** Returns the positions of the operations that change the state; empty if the model begins in another state. */
+    private static <S> Optional<BitSet> changes(Model<S> model, List<Operation> order) {
+        var changes = new BitSet();
         S state = model.initial();
         for (int i = 0; i < order.size(); i++) {
-            if (i >= from) {
-                states.add(Optional.of(Edn.text(model.show(state))));
-            }
             Optional<S> next = after(model, state, order.get(i));
             if (next.isEmpty()) {
-                return List.of();
+                return Optional.empty();
             }
+            changes.set(i, !next.get().equals(state));
             state = next.get();
         }
-        states.add(Optional.of(Edn.text(model.show(state))));
+        return Optional.of(changes);
+    }
+
+    /** Returns the states before and after some positions, by the number of operations that lead to each. */
+    private static <S> Map<Integer, String> states(Model<S> model, List<Operation> order, int[] positions) {
+        var states = new TreeMap<Integer, String>();
+        S state = model.initial();
+        int done = 0;
+        for (int position : positions) {
+            for (; done < position; done++) {
+                state = after(model, state, order.get(done)).orElseThrow();
+            }
+            states.put(done, Edn.text(model.show(state)));
+            state = after(model, state, order.get(done++)).orElseThrow();
+            states.put(done, Edn.text(model.show(state)));
+        }
         return states;
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.events.ClockHistory;
 import io.ordeal.harness.events.ClusterEvents;
-import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.workload.Workload;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Everything that the scripts of a report draw: the operations as {@link OperationColumns}, the rest as JSON. */
 final class PageData {
@@ -70,10 +68,7 @@ final class PageData {
         data.put("count", history.operations().size());
         data.put("timed", time.timed());
         data.put("end", time.end());
-        data.put(
-                "faults",
-                Stream.concat(results.windows().stream().map(this::fault), JepsenFaults.in(history, time).stream())
-                        .toList());
+        data.put("faults", FaultIntervals.of(results, time));
         data.put("leaders", results.leaders());
         data.put("clocks", ClockHistory.of(history).segments());
         data.put("log", log());
@@ -97,16 +92,6 @@ final class PageData {
                         .findFirst()
                         .orElse(-1)
                 + 1;
-    }
-
-    private JepsenFaults.Interval fault(FaultWindow window) {
-        return new JepsenFaults.Interval(
-                window.injection().fault().text(),
-                window.injection().does(),
-                window.kind(),
-                window.tookEffect(),
-                time.micros(window.from()),
-                window.until().map(time::micros).orElse(time.end()));
     }
 
     /** Returns what the nodes logged, in the order of time; what they logged before the run has a negative time. */

@@ -129,7 +129,7 @@ public final class Report {
                 """.formatted(
                 text(results.verdict() + " · " + subject),
                 resource("report.css"),
-                header(),
+                header() + otherExplanations(),
                 violation.isEmpty() ? checks() + timeline() + commands : violation + timeline() + commands + checks(),
                 figures(),
                 rest,
@@ -164,6 +164,17 @@ public final class Report {
                                 finding.checker() + ": " + finding.summary().split("\\. ", 2)[0])
                         .findFirst()
                         .orElse("nothing was checked");
+    }
+
+    /** Returns what explanations that cite no operation say beyond their finding, such as why a node did not start again. */
+    private String otherExplanations() {
+        String sentences = results.explanations().stream()
+                .filter(explanation -> explanation.cited().isEmpty())
+                .flatMap(explanation -> explanation.sentences().stream().skip(1))
+                .distinct()
+                .map(sentence -> "<li>%s</li>\n".formatted(text(sentence)))
+                .collect(joining());
+        return sentences.isEmpty() ? "" : "<ul class=\"explanation\">\n%s</ul>\n".formatted(sentences);
     }
 
     private static String timeline() {

@@ -1,5 +1,6 @@
 package io.ordeal.harness.report;
 
+import io.ordeal.harness.plan.Count;
 import io.ordeal.histories.checker.LinearizabilityText;
 import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Completion;
@@ -10,12 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Draws the end of a linearization and the operation that fits nowhere in it, as a grid. Each process has a row, in which an operation
  * is a bar from its invocation to its completion. Each operation of the linearization has a column of its own, with a dot where it takes
- * effect and the state after that below.
+ * effect and the state after that below. The operations that the explanation cites are always there. Without a linearization there are
+ * only their bars.
  */
 final class StretchDrawing {
 
@@ -29,7 +35,11 @@ final class StretchDrawing {
 
     private final Operation culprit;
     private final List<LinearizationStep> steps;
-    private final List<Operation> shown = new ArrayList<>();
+
+    /** Event numbers of invocations, as are the keys of {@link #shown}. */
+    private final Set<Long> cited;
+
+    private final Map<Long, Operation> shown = new LinkedHashMap<>();
     private final TreeSet<Long> processes = new TreeSet<>();
 
     /** Numbers of events, times {@link #STEPS}, and the steps between them. */
@@ -40,40 +50,36 @@ final class StretchDrawing {
     /**
      * @param steps the end of a linearization of what completed before the culprit
      * @param pending operations that could also have taken effect
+     * @param cited operations that the explanation rests on
      */
-    StretchDrawing(Operation culprit, List<LinearizationStep> steps, List<Operation> pending) {
+    StretchDrawing(Operation culprit, List<LinearizationStep> steps, List<Operation> pending, List<Operation> cited) {
         this.culprit = culprit;
         this.steps = steps;
-        steps.forEach(step -> shown.add(step.operation()));
-        shown.addAll(pending);
-        shown.add(culprit);
-        shown.forEach(operation -> {
+        this.cited = cited.stream().map(Operation::invokedAt).collect(Collectors.toSet());
+        Stream.of(steps.stream().map(LinearizationStep::operation).toList(), pending, cited, List.of(culprit))
+                .flatMap(List::stream)
+                .forEach(operation -> shown.put(operation.invokedAt(), operation));
+        shown.values().forEach(operation -> {
             processes.add(operation.process());
             columns.add(invoked(operation));
-            ended(operation, culprit).ifPresent(completion -> columns.add(completion.index() * STEPS));
+            end(operation).ifPresent(columns::add);
         });
     }
 
-    String html() {
-        Map<LinearizationStep, Long> effects = effects();
+    /** Returns the bars, and the order in which the steps take effect. */
+    String withOrder() {
+        var effects = new LinkedHashMap<LinearizationStep, Long>();
+        var gaps = new TreeMap<Long, Integer>();
+        place(effects, gaps);
+        addBars();
         int states = processes.size() + 1;
-        processes.forEach(process -> {
-            add("process", row(process), "1", "process " + process);
-            add("row", row(process), "2 / -1", "");
-        });
         add("process", states, "1", "state");
         steps.stream()
                 .limit(1)
                 .flatMap(step -> step.before().stream())
                 .forEach(state -> add("state before", states, "2", shortened(state)));
-        shown.forEach(operation -> add(
-                "bar " + (operation.equals(culprit) ? "culprit" : operation.outcome() == Outcome.OK ? "ok" : "unknown"),
-                row(operation.process()),
-                column(invoked(operation)) + " / "
-                        + ended(operation, culprit)
-                                .map(completion -> column(completion.index() * STEPS) + 1)
-                                .orElse(-1),
-                label(operation)));
+        gaps.forEach((place, count) ->
+                add("state gap", states, "" + column(place), "… %s …".formatted(Count.of(count, "more step"))));
         effects.forEach((step, place) -> {
             String kind = step.operation().equals(culprit) ? " nowhere" : "";
             add("effect" + kind, row(step.operation().process()) + " / " + states, "" + column(place), "");
@@ -83,22 +89,68 @@ final class StretchDrawing {
                     "" + column(place),
                     shortened(step.after().orElse("?")));
         });
+        return grid();
+    }
+
+    /** Returns only the bars. */
+    String withoutOrder() {
+        addBars();
+        return grid();
+    }
+
+    private String grid() {
         return "<div class=\"drawing\" aria-hidden=\"true\" style=\"--columns: %s\">\n%s</div>"
                 .formatted(columns.size(), html);
     }
 
-    /** Gives every step a column, and the last one to the operation that fits nowhere. */
-    private Map<LinearizationStep, Long> effects() {
-        var effects = new LinkedHashMap<LinearizationStep, Long>();
+    private void addBars() {
+        processes.forEach(process -> {
+            add("process", row(process), "1", "process " + process);
+            add("row", row(process), "2 / -1", "");
+        });
+        shown.values()
+                .forEach(operation -> add(
+                        "bar " + kind(operation),
+                        row(operation.process()),
+                        column(invoked(operation)) + " / "
+                                + end(operation).map(place -> column(place) + 1).orElse(-1),
+                        label(operation) + (operation.outcome() == Outcome.FAIL ? " failed" : "")));
+    }
+
+    private String kind(Operation operation) {
+        String outcome = switch (operation.outcome()) {
+            case OK -> "ok";
+            case FAIL -> "failed";
+            case INFO -> "unknown";
+        };
+        return operation.equals(culprit)
+                ? "culprit"
+                : outcome + (cited.contains(operation.invokedAt()) ? " cited" : "");
+    }
+
+    /** Returns where a bar ends; empty if it is open. Only cited operations are followed past the end of the culprit. */
+    private Optional<Long> end(Operation operation) {
+        return (cited.contains(operation.invokedAt())
+                        ? operation.completion().filter(completion -> completion.outcome() != Outcome.INFO)
+                        : ended(operation, culprit))
+                .map(completion -> completion.index() * STEPS);
+    }
+
+    /** Gives a column to every step and to every gap of steps that are left out, and the last one to the operation that fits nowhere. */
+    private void place(Map<LinearizationStep, Long> effects, Map<Long, Integer> gaps) {
         var all = new ArrayList<>(steps);
-        all.add(new LinearizationStep(culprit, Optional.empty(), Optional.of("fits nowhere")));
+        all.add(new LinearizationStep(culprit, Optional.empty(), Optional.of("fits nowhere"), 0));
         long last = 0;
         for (LinearizationStep step : all) {
+            if (step.skipped() > 0) {
+                last = Math.max(last + 1, invoked(step.operation()) - 1);
+                gaps.put(last, step.skipped());
+            }
             last = Math.max(last, invoked(step.operation())) + 1;
             effects.put(step, last);
-            columns.add(last);
         }
-        return effects;
+        columns.addAll(effects.values());
+        columns.addAll(gaps.keySet());
     }
 
     private void add(String kind, Object row, String column, String text) {

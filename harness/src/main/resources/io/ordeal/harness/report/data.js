@@ -6,6 +6,15 @@ const KINDS = ["ok", "failed", "unknown", "slow"];
 /** A fault, and what it affects; an ambush does not know that at first. */
 const faultText = fault => fault.targets ? `${fault.text}: ${fault.targets}` : fault.text;
 
+/** Describes the faults that were in force at some time from..until; a kill or a pause with the nodes that did not run. */
+function faultsDuring(run, from, until) {
+  return run.faults.filter(fault => fault.from <= until).flatMap(fault => {
+    if (fault.stops.length === 0) return fault.effect && fault.until >= from ? [faultText(fault)] : [];
+    const targets = fault.stops.filter(stop => stop.until >= from).map(stop => stop.node).join(" ");
+    return targets ? [faultText({ ...fault, targets })] : [];
+  });
+}
+
 /** Reads variable-length integers. */
 class ColumnReader {
   constructor(bytes) {
@@ -123,6 +132,7 @@ async function readRun() {
   run.operations = new Operations(run, await inflate(columns.textContent));
   columns.remove();
   run.violations = locate(run.violations, run.operations);
+  run.stops = run.faults.flatMap(({ from, stops }) => stops.map(stop => ({ ...stop, from })));
   for (const interval of [...run.leaders, ...run.clocks]) {
     interval.from = Math.max(0, interval.from / 1000);
     interval.until = Math.min(run.end, interval.until / 1000);

@@ -115,11 +115,9 @@ function drawNodes(g, timeline) {
   };
   g.font = "11.5px " + FONT;
   for (const row of timeline.nodeRows) {
-    const own = fault => fault.effect && fault.targets.split(/[ |]+/).includes(row.name);
     run.leaders.filter(leader => leader.node === row.name)
       .forEach(leader => bar(row, leader, "leads", "onleads", `leader, term ${leader.term}`));
-    run.faults.filter(fault => fault.kind === "kill" && own(fault)).forEach(fault => bar(row, fault, "down", "ondown", "killed"));
-    run.faults.filter(fault => fault.kind === "pause" && own(fault)).forEach(fault => bar(row, fault, "down", "ondown", "paused"));
+    run.stops.filter(stop => stop.node === row.name).forEach(stop => bar(row, stop, "down", "ondown", stop.text));
     g.fillStyle = colours.ink;
     for (const entry of timeline.logged.get(row.name) ?? []) {
       if (entry.at >= timeline.from && entry.at <= timeline.until) g.fillRect(axis.x(entry.at), row.y + NODE_ROW - 4, 1, 4);

@@ -159,7 +159,7 @@ function offset({ from, until, first, last }, time) {
 /** Everything that is known of an operation, in words. */
 function facts(run, i) {
   const { operations } = run, from = operations.begin[i], until = operations.until[i], key = operations.namesKeys(i) ? "" : operations.keyName(i);
-  const inForce = run.faults.filter(fault => fault.effect && fault.from <= until && fault.until >= from).map(faultText);
+  const inForce = faultsDuring(run, from, until);
   const took = operations.isOpen(i) ? "never completed" : "took " + durationText(run, until - from);
   return [
     ["operation", `process ${operations.processName(i)}: ${operations.label(i)}${key && " of " + key}`],

@@ -29,7 +29,7 @@ function connectCopying() {
 /** Explains only what there is to see. */
 function showLegend(run, legend) {
   const seen = {
-    leads: run.leaders, down: run.faults.filter(({ kind }) => kind === "kill" || kind === "pause"),
+    leads: run.leaders, down: run.stops,
     clock: run.clocks, event: run.log, band: run.faults
   };
   for (const [name, all] of Object.entries(seen)) legend.querySelector("." + name).hidden = all.length === 0;

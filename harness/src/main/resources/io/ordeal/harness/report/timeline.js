@@ -163,7 +163,8 @@ class Timeline {
     if (row) {
       const entries = (this.logged.get(row.name) ?? []).filter(({ at }) => Math.abs(at - time) < slack);
       const leads = run.leaders.filter(leader => leader.node === row.name && around(leader)).map(({ term }) => `leader in term ${term}`);
-      return [...leads, ...entries.map(entry => `${timeText(run, entry.at, 1)} ${entry.text}`)].join("\n");
+      const stops = run.stops.filter(stop => stop.node === row.name && around(stop)).map(stop => stop.text);
+      return [...leads, ...stops, ...entries.map(entry => `${timeText(run, entry.at, 1)} ${entry.text}`)].join("\n");
     }
     const fault = [...this.faults.rows].find(([fault, row]) => row === Math.floor((y - OVERVIEW - AXIS) / FAULT_ROW) && around(fault));
     return fault ? faultText(fault[0]) : "";

@@ -117,6 +117,17 @@ class ReportIT {
     }
 
     @Test
+    void nodeThatWasStartedAloneIsNoLongerKilled() {
+        ReportPage page = open(report(Verdict.VALID, "--schedule", "0s kill n1,n2; 1s start n1; 4.9s start"));
+        page.focus("#timeline");
+        page.press("+");
+        page.press("+");
+        page.press("k");
+        assertThat(page.text(".chosen")).contains("faults then\nkill n1,n2: n2");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
     void keysZoomAndMove() {
         ReportPage page = open(valid);
         double whole = page.seconds()[1];

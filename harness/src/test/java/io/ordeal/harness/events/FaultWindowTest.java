@@ -58,6 +58,18 @@ class FaultWindowTest {
     }
 
     @Test
+    void startOfOneNodeHealsOnlyThatOne() {
+        killed();
+        begin(3000, "start n2", "n2");
+        end(4000, "start n2", "n2", true, Map.of("n2", "answers after 900 ms"));
+        assertThat(window().back()).isEqualTo(Map.of(N2, 4_000_000_000L));
+        assertThat(window().until()).isEmpty();
+        begin(5000, "start one", "n1");
+        end(6000, "start one", "n1", true, Map.of("n1", "answers after 900 ms"));
+        assertThat(window().until()).contains(6_000_000_000L);
+    }
+
+    @Test
     void eachNodeIsHealedByItsOwnStart() {
         killed();
         begin(3000, "start", "n1 n2");

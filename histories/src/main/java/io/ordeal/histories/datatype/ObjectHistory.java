@@ -1,6 +1,8 @@
 package io.ordeal.histories.datatype;
 
+import io.ordeal.histories.audit.AppendEvidence;
 import io.ordeal.histories.audit.Evidence;
+import io.ordeal.histories.audit.FifoQueueEvidence;
 import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.audit.SetFullEvidence;
 import io.ordeal.histories.audit.UniqueIdsEvidence;
@@ -32,7 +34,25 @@ public record ObjectHistory(Optional<String> name, List<Operation> operations) {
     public List<Proof> proofs(Evidence evidence) {
         return switch (evidence) {
             case SetFullEvidence found ->
-                new SetExplanation(name, operations).proof(found).stream().toList();
+                LostElements.counted(
+                        new SetExplanation(name, operations)
+                                .proof(found).stream().toList(),
+                        found.lost().stream(),
+                        operations);
+            case AppendEvidence found ->
+                LostElements.counted(
+                        found.proofs(name),
+                        found.anomalies().stream()
+                                .filter(anomaly -> anomaly.kind() == AppendEvidence.Kind.LOST)
+                                .map(AppendEvidence.Anomaly::element),
+                        operations);
+            case FifoQueueEvidence found ->
+                LostElements.counted(
+                        found.proofs(name),
+                        found.anomalies().stream()
+                                .filter(anomaly -> anomaly.kind() == FifoQueueEvidence.Kind.LOST)
+                                .map(FifoQueueEvidence.Anomaly::subject),
+                        operations);
             case UniqueIdsEvidence found -> UniqueIdsAudit.proofs(found, name, operations);
             default -> evidence.proofs(name);
         };
@@ -46,7 +66,11 @@ public record ObjectHistory(Optional<String> name, List<Operation> operations) {
     public Optional<Proof> against(Operation culprit, Model<?> model, Set<Long> core) {
         return switch (model) {
             case WithInitialState<?> it -> against(culprit, it.model(), core);
-            case GrowOnlySet _, ClearableSet _ -> new SetExplanation(name, operations).against(culprit);
+            case GrowOnlySet _ ->
+                new SetExplanation(name, operations)
+                        .against(culprit)
+                        .map(proof -> LostElements.missedByRead(proof, operations));
+            case ClearableSet _ -> new SetExplanation(name, operations).against(culprit);
             case Counter _ -> CounterExplanation.of(name, operations).flatMap(counter -> counter.against(culprit));
             case FifoQueue _ -> new QueueExplanation(name, operations).against(culprit);
             case MultiRegister _ -> Optional.empty();

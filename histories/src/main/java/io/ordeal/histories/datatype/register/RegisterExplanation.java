@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -230,15 +231,46 @@ public final class RegisterExplanation {
          * @param witness found the value before it was replaced, which shows that an unacknowledged write took effect
          */
         private Optional<Proof> replaced(Optional<RegisterAccess> witness) {
-            long written = witness.or(() -> writer).map(RegisterAccess::end).orElse(-1L);
             return accesses.stream()
-                    .filter(access -> access.end() < culprit.begin() && leavesAnother(access))
-                    .filter(access -> access.begin() > written || replacesOnly(access))
+                    .filter(access -> isBetween(access, witness))
                     .min(Comparator.<RegisterAccess, Boolean>comparing(access -> !access.finds(value))
                             .thenComparing(access -> access.written().isEmpty())
                             .thenComparing(access -> !core.contains(access.begin()))
                             .thenComparing(writer.isEmpty() ? BY_END.reversed() : BY_END))
                     .map(replacement -> replaced(witness, replacement));
+        }
+
+        /** Returns whether an operation left another value after the last write of the value, and before the culprit. */
+        private boolean isBetween(RegisterAccess access, Optional<RegisterAccess> witness) {
+            long written = witness.or(() -> writer).map(RegisterAccess::end).orElse(-1L);
+            return access.end() < culprit.begin()
+                    && leavesAnother(access)
+                    && (access.begin() > written || replacesOnly(access));
+        }
+
+        /** Counts the acknowledged writes that the culprit has missed for certain; empty unless there are several. */
+        private Optional<String> missed(Optional<RegisterAccess> witness, RegisterAccess replacement) {
+            List<RegisterAccess> missed = accesses.stream()
+                    .filter(access -> access.written().isPresent() && leavesAnother(access))
+                    .filter(access -> isBetween(access, witness)
+                            || (access.begin() > replacement.end() && access.end() < culprit.begin()))
+                    .toList();
+            if (missed.size() < 2) {
+                return Optional.empty();
+            }
+            Set<PlainValue> values =
+                    missed.stream().flatMap(access -> access.written().stream()).collect(Collectors.toSet());
+            String later = first(access -> access.end() > culprit.begin()
+                            && access.found().filter(values::contains).isPresent())
+                    .map(access -> "another operation found %s then or later"
+                            .formatted(access.found().orElseThrow().text()))
+                    .orElse("no later operation found any of them");
+            return Optional.of("So %s, from %s to %s, were gone for this operation; %s."
+                    .formatted(
+                            Phrases.several(missed.size(), "acknowledged write"),
+                            missed.getFirst().written().orElseThrow().text(),
+                            missed.getLast().written().orElseThrow().text(),
+                            later));
         }
 
         private Proof replaced(Optional<RegisterAccess> witness, RegisterAccess replacement) {
@@ -261,6 +293,7 @@ public final class RegisterExplanation {
             }
             sentences.add("Because " + written + end.formatted(change, wroteAgain(value), value.text()));
             sentences.add(however());
+            missed(witness, replacement).ifPresent(sentences::add);
             return proof(
                     sentences,
                     Stream.of(writer, witness, Optional.of(replacement), source),

@@ -1,0 +1,76 @@
+package io.ordeal.harness.report;
+
+import io.ordeal.harness.events.FaultWindow;
+import io.ordeal.harness.explain.FaultOnNode;
+import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.harness.verdict.RunResults;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.NodeEffect;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The faults of a run on the time axis of the report. A kill or a pause ends for each of its nodes separately. */
+final class FaultIntervals {
+
+    /**
+     * The time in which a node did not run, from the start of its fault.
+     *
+     * @param text such as {@code killed}
+     * @param until in microseconds; the end of the history if the node never ran again
+     */
+    record Stop(String node, String text, long until) {}
+
+    private final ReportTime time;
+
+    /** When each node last failed to start, in nanoseconds since the run began. */
+    private final Map<String, Long> failedStarts = new TreeMap<>();
+
+    private FaultIntervals(ReportTime time) {
+        this.time = time;
+    }
+
+    static List<JepsenFaults.Interval> of(RunResults results, ReportTime time) {
+        var intervals = new FaultIntervals(time);
+        NemesisEvent.forEach(results.history().events(), intervals::noteFailures);
+        List<FaultWindow> windows = results.windows();
+        var stops = new IdentityHashMap<FaultWindow, List<Stop>>();
+        FaultOnNode.in(windows, results.nodeEvents(), results.history()).stream()
+                .filter(it -> !it.node().isEmpty())
+                .filter(it -> it.fault().isKill() || it.fault().injection().fault() instanceof Fault.Pause)
+                .forEach(it -> stops.computeIfAbsent(it.fault(), _ -> new ArrayList<>())
+                        .add(intervals.stop(it)));
+        return Stream.concat(
+                        windows.stream()
+                                .map(window -> intervals.interval(window, stops.getOrDefault(window, List.of()))),
+                        JepsenFaults.in(results.history(), time).stream())
+                .toList();
+    }
+
+    private void noteFailures(NemesisEvent event, long at) {
+        for (NodeEffect effect : event.effects()) {
+            effect.failure().ifPresent(_ -> failedStarts.put(effect.node().value(), at));
+        }
+    }
+
+    private Stop stop(FaultOnNode it) {
+        boolean staysDown = it.until().isEmpty()
+                && failedStarts.getOrDefault(it.node(), Long.MIN_VALUE)
+                        > it.fault().from();
+        String text = !it.fault().isKill() ? "paused" : staysDown ? "killed, does not start again" : "killed";
+        return new Stop(it.node(), text, it.until().map(time::micros).orElse(time.end()));
+    }
+
+    private JepsenFaults.Interval interval(FaultWindow window, List<Stop> stops) {
+        return new JepsenFaults.Interval(
+                window.injection().fault().text(),
+                window.injection().does(),
+                window.tookEffect(),
+                time.micros(window.from()),
+                window.until().map(time::micros).orElse(time.end()),
+                stops);
+    }
+}

@@ -1,0 +1,100 @@
+package io.ordeal.harness.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.events.ClusterEvents;
+import io.ordeal.harness.verdict.RunResults;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.History;
+import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Responder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Until when the timeline shows nodes as killed or paused. Times are in seconds; the history ends at 20. */
+class FaultIntervalsTest {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final String GONE = "gone, exit code 137";
+
+    private final History.Pairing history = new History.Pairing();
+    private long index;
+
+    private void add(Event event) {
+        history.add(event, Optional.empty());
+    }
+
+    private void nemesis(long time, String fault, String nodes, boolean effect, Map<String, Object> facts) {
+        add(new Disturbance(index++, time * SECOND, "x", Map.of("fault", fault, "does", nodes)));
+        add(new Disturbance(
+                index++,
+                time * SECOND,
+                "x",
+                Map.of("fault", fault, "does", nodes, "effect", effect, "evidence", facts)));
+    }
+
+    private void answer(long time, String node) {
+        add(new Invocation(index++, time * SECOND, 0, "read", null));
+        history.add(
+                new Completion(index++, time * SECOND, 0, Outcome.OK, "read", 1L, Optional.empty()),
+                Optional.of(new Responder(node, OptionalLong.empty())));
+    }
+
+    private List<String> bars() {
+        answer(20, "n9");
+        History whole = history.history();
+        var results = new RunResults(whole, ClusterEvents.NONE, List.of(), Optional.empty());
+        return FaultIntervals.of(results, ReportTime.of(whole)).stream()
+                .flatMap(fault -> fault.stops().stream()
+                        .map(stop -> "%s %s from %s to %s"
+                                .formatted(
+                                        stop.node(), stop.text(), fault.from() / 1_000_000, stop.until() / 1_000_000)))
+                .toList();
+    }
+
+    @Test
+    void nodeThatStartsIsBackAlthoughAnotherDoesNot() {
+        nemesis(2, "kill minority", "n3 n6", true, Map.of("n3", GONE, "n6", GONE));
+        nemesis(5, "start", "n3 n6", false, Map.of("n3", "answers after 9 ms", "n6", "ended at once: torn log"));
+        assertThat(bars()).containsExactly("n3 killed from 2 to 5", "n6 killed, does not start again from 2 to 20");
+    }
+
+    @Test
+    void nodesAreStartedAndResumedOneByOne() {
+        nemesis(1, "kill n1,n2", "n1 n2", true, Map.of("n1", GONE, "n2", GONE));
+        nemesis(2, "pause n3,n4", "n3 n4", true, Map.of("n3", "stopped", "n4", "stopped"));
+        nemesis(3, "start n2", "n2", true, Map.of("n2", "answers after 9 ms"));
+        nemesis(4, "resume n3", "n3", true, Map.of("n3", "goes on"));
+        nemesis(7, "start", "n1", true, Map.of("n1", "answers after 9 ms"));
+        nemesis(8, "resume", "n4", true, Map.of("n4", "goes on"));
+        assertThat(bars())
+                .containsExactly(
+                        "n1 killed from 1 to 7",
+                        "n2 killed from 1 to 3",
+                        "n3 paused from 2 to 4",
+                        "n4 paused from 2 to 8");
+    }
+
+    @Test
+    void killEndsAPause() {
+        nemesis(1, "pause n1", "n1", true, Map.of("n1", "stopped"));
+        nemesis(2, "kill n1", "n1", true, Map.of("n1", GONE));
+        nemesis(3, "start", "n1", true, Map.of("n1", "answers after 9 ms"));
+        nemesis(9, "resume", "nobody", false, Map.of());
+        assertThat(bars()).containsExactly("n1 paused from 1 to 2", "n1 killed from 2 to 3");
+    }
+
+    @Test
+    void clientThatFindsAnotherNodeDoesNotBringItsOwnBack() {
+        nemesis(1, "kill n1", "n1", true, Map.of("n1", GONE));
+        answer(2, "n1");
+        nemesis(6, "start", "n1", true, Map.of("n1", "answers after 9 ms"));
+        assertThat(bars()).containsExactly("n1 killed from 1 to 6");
+    }
+}
