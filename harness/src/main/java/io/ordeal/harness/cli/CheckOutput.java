@@ -10,6 +10,7 @@ import io.ordeal.histories.checker.LinearizabilityText;
 import io.ordeal.histories.format.HistoryOrigin;
 import io.ordeal.histories.format.HistoryWriter;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Unjudged;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -138,9 +139,14 @@ final class CheckOutput {
                 text);
     }
 
-    /** Writes a finding for programs. */
     void write(String history, Judgement judgement, Verdict verdict, List<Explanation> explanations) {
-        json.ifPresent(out -> out.println(FindingJson.line(history, judgement, verdict, explanations)));
+        write(history, judgement, verdict, explanations, new Unjudged());
+    }
+
+    /** Writes a finding for programs. */
+    void write(
+            String history, Judgement judgement, Verdict verdict, List<Explanation> explanations, Unjudged unjudged) {
+        json.ifPresent(out -> out.println(FindingJson.line(history, judgement, verdict, explanations, unjudged)));
     }
 
     /** Prints why a file cannot be checked, and returns the exit code. */

@@ -27,6 +27,7 @@ import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.MalformedHistoryException;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
+import io.ordeal.histories.op.Unjudged;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -77,6 +78,9 @@ final class HistoryFile implements Closeable {
     private boolean isRead;
     /** {@code null} if there are too many events. */
     private History.@Nullable Pairing kept = new History.Pairing();
+
+    /** What another reader of the same file left out, if the events came from that one. */
+    private Optional<Unjudged> unjudgedElsewhere = Optional.empty();
 
     private long keptBytes;
     private @Nullable Whole whole;
@@ -129,6 +133,21 @@ final class HistoryFile implements Closeable {
     /** Returns what successful reads returned, if the check does not read files by itself. */
     ReadResults reads() {
         return reads;
+    }
+
+    /** Returns the parts of the file that its events lack. */
+    Unjudged unjudged() {
+        return unjudgedElsewhere.orElseGet(reader::unjudged);
+    }
+
+    /** Returns whether the file only tells the order of transactions within each process. */
+    boolean hasOnlySessions() {
+        return reader.hasOnlySessions();
+    }
+
+    /** Returns whether this is a report of etcd's robustness tests, or a part of one. */
+    boolean isEtcdReport() {
+        return location.report().isPresent() || (reader.hasEtcdRequests() && location.isStored());
     }
 
     /** Returns whether the file ends before the history does. In the history of a whole run, each operation ends. */
@@ -314,7 +333,9 @@ final class HistoryFile implements Closeable {
     private Check readWithoutInvocations(Check check, MalformedFileException why) throws IOException {
         List<Event> all;
         try {
-            all = MissingInvocations.read(reader.again()).orElseThrow(() -> refused(why));
+            HistoryReader again = reader.again();
+            all = MissingInvocations.read(again).orElseThrow(() -> refused(why));
+            unjudgedElsewhere = Optional.of(again.unjudged());
         } catch (MalformedFileException | TruncatedFileException | UnorderedFileException e) {
             throw refused(why);
         }

@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  * @param files with the history: one, or the logs of several clients
  * @param run that it is from, whose plan names the workload; empty if it is not known
  * @param complete whether it is the whole history of a run of Ordeal; its values are {@code [key value]}
+ * @param report the folder, if this is a whole report of etcd's robustness tests
  */
-record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean complete) {
+record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean complete, Optional<Path> report) {
 
     private static final List<String> COMPLETE = List.of("history.jsonl", "history.jsonl.gz", "history.edn");
 
     private HistoryLocation(Path file, Optional<RunFolder> run, boolean complete) {
-        this(List.of(file), run, complete);
+        this(List.of(file), run, complete, Optional.empty());
     }
 
     /**
@@ -36,7 +37,7 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
      */
     static HistoryLocation of(List<Path> paths) throws IOException {
         if (paths.size() > 1) {
-            return new HistoryLocation(paths, Optional.empty(), false);
+            return new HistoryLocation(paths, Optional.empty(), false, Optional.empty());
         }
         HistoryLocation location = of(paths.getFirst());
         if (!Files.exists(location.file())) {
@@ -51,7 +52,7 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
         }
         List<Path> clients = ofEtcd(path);
         if (!clients.isEmpty()) {
-            return new HistoryLocation(clients, Optional.empty(), false);
+            return new HistoryLocation(clients, Optional.empty(), false, Optional.of(path));
         }
         var run = new RunFolder(path);
         boolean planned = Files.exists(run.plan());
@@ -87,7 +88,7 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
 
     /** Returns the name for messages. */
     String name() {
-        return HistoryReader.name(files);
+        return report.map(Path::toString).orElseGet(() -> HistoryReader.name(files));
     }
 
     /** Returns whether it can be read again, unlike a pipe. */

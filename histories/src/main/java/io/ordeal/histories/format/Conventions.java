@@ -44,6 +44,12 @@ record Conventions(
 
     static final Conventions STANDARD = new Conventions(false, "", false, TIME, 1, false, Optional.empty());
 
+    /** Those of the entries of a {@link SessionReader}. */
+    static final Conventions OF_SESSIONS = new Conventions(true, "", false, TIME, 1, false, Optional.empty());
+
+    /** Those of the requests in a report of etcd. */
+    static final Conventions OF_ETCD = new Conventions(true, KEY, false, "Call", 1, true, Optional.empty());
+
     private static final long MICROSECOND = 1_000;
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
@@ -81,7 +87,7 @@ record Conventions(
                 .flatMap(entry -> HistoryOrigin.of(entry.get(HistoryOrigin.FIELD)).stream())
                 .findFirst();
         if (!entries.isEmpty() && EtcdRequests.isOne(entries.getFirst().get("Input"))) {
-            return new Conventions(true, KEY, false, TIME, 1, true, origin);
+            return OF_ETCD;
         }
         Set<String> first = entries.isEmpty() ? Set.of() : names(entries.getFirst());
         if (WholeOperation.isIn(first)) {
@@ -116,6 +122,11 @@ record Conventions(
                                 .orElse(1)),
                 false,
                 origin);
+    }
+
+    /** Returns whether a field of this name may have the time of an event. */
+    static boolean isTimeField(String name) {
+        return OTHER_TIME.matcher(name).matches();
     }
 
     private static boolean isOfClient(Map<String, @Nullable Object> entry) {

@@ -35,7 +35,7 @@ final class EtcdRequests {
                 && map.containsKey("LeaseGrant");
     }
 
-    /** Returns the operations of a request. Reads of the past, and what did nothing for certain, are none. */
+    /** Returns the operations of a request. Reads of the past or without values, and what did nothing for certain, are none. */
     List<KeyOperation> operations(Map<?, ?> request, Map<?, ?> response) {
         if (!text(response, "ClientError").isEmpty()) {
             return List.of();
@@ -44,7 +44,10 @@ final class EtcdRequests {
         return switch (text(request, "Type")) {
             case "range" -> {
                 Map<?, ?> range = map(request, "Range");
-                yield unknown || number(range, "Revision") != 0 ? List.of() : reads(range, map(response, "Range"));
+                boolean lacksValues = Boolean.TRUE.equals(range.get("KeysOnly"));
+                yield unknown || lacksValues || number(range, "Revision") != 0
+                        ? List.of()
+                        : reads(range, map(response, "Range"));
             }
             case "txn" -> unknown ? attempted(map(request, "Txn")) : performed(map(request, "Txn"), response);
             case "leaseRevoke" ->

@@ -6,24 +6,28 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.FinalRead;
 import io.ordeal.histories.op.Keyword;
 import io.ordeal.histories.op.Literal;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.histories.op.TransactionStep;
+import io.ordeal.histories.op.Unjudged;
 import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +37,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the fields of an entry, and makes an event of them. Unknown fields are ignored. If events have a key, it
+ * Collects the fields of an entry, and makes an event of them. Unknown fields are counted as not judged. If events have a key, it
  * becomes part of the value: {@code [key value]}.
  */
 final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object> {
@@ -60,14 +64,22 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
     private final Field key = new Field("key");
     private final Field node = new Field("node");
     private final Field term = new Field("term");
-    private final List<Field> known = List.of(index, time, process, type, f, value, error, key, node, term);
+    private final Field isFinal = new Field(FinalRead.FIELD);
+    private final Field rebalances = new Field("rebalance-log");
+    private final Field seeks = new Field("seek-to-beginning?");
+    private final List<Field> known =
+            List.of(index, time, process, type, f, value, error, key, node, term, isFinal, rebalances, seeks);
     /** The same by the names that the file has for them. */
     private final Map<String, Field> byName = new HashMap<>();
 
     private final Set<@Nullable Object> unknown = new HashSet<>();
+    /** Those of them that have a value. */
+    private final List<@Nullable Object> unread = new ArrayList<>();
+
+    private final Unjudged unjudged = new Unjudged();
     private final Conventions conventions;
-    /** Processes that have a name in place of a number are numbered in the order in which they appear. */
-    private final Map<String, Long> names = new LinkedHashMap<>();
+    /** The processes that have a name in place of a number. */
+    private final ProcessNumbers names = new ProcessNumbers();
 
     private boolean hasNumbers;
     /** Whether no event says which process it is of: there is only one then. */
@@ -119,6 +131,7 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         }
         if (!unknown.isEmpty()) {
             unknown.clear();
+            unread.clear();
         }
         problem = null;
     }
@@ -133,6 +146,8 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         if (field != null) {
             field.key = key;
             field.value = field == time ? time(value) : field == index || field == process ? number(value) : value;
+        } else if (value != null) {
+            unread.add(key);
         }
     }
 
@@ -164,7 +179,7 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
     }
 
     /** Returns the number in a text, as spreadsheets write it; anything else as it is. */
-    private static @Nullable Object number(@Nullable Object value) {
+    static @Nullable Object number(@Nullable Object value) {
         if (value instanceof String text && NUMBER.matcher(text).matches()) {
             return Plain.comparable(text.contains(".") ? (Object) Double.valueOf(text) : Long.valueOf(text));
         }
@@ -195,7 +210,9 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         String type = type();
         String f = conventions.endsBare() ? begunOrOwn(type) : f();
         long client = client();
-        Object own = conventions.keyed() || key.value != null ? keyed(client, type) : value.value;
+        countUnread(f, index(nextIndex));
+        Object plain = value(type, f);
+        Object own = conventions.keyed() || key.value != null ? keyed(client, type, plain) : plain;
         if (type.equals("fail")
                 && error.value != null
                 && WholeOperation.READS.contains(f)
@@ -205,6 +222,45 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         return type.equals("invoke")
                 ? new Invocation(index(nextIndex), time(), client, f, own)
                 : new Completion(index(nextIndex), time(), client, outcome(type), f, own, error());
+    }
+
+    /**
+     * Returns the value with the fields that belong to it. Maelstrom marks final reads. In Jepsen's kafka workload, a seek wraps the keys, and rebalances
+     * become a last step.
+     */
+    private @Nullable Object value(String plainType, String name) {
+        if (Boolean.TRUE.equals(isFinal.value) && plainType.equals("invoke") && name.equals("read")) {
+            return FinalRead.marked(value.value);
+        }
+        if (Boolean.TRUE.equals(seeks.value)) {
+            return Collections.singletonMap("seek-to-beginning", value.value);
+        }
+        if (rebalances.value != null && value.value instanceof List<?> steps) {
+            var all = new ArrayList<@Nullable Object>(steps);
+            all.add(List.of("rebalance", rebalances.value));
+            return all;
+        }
+        return value.value;
+    }
+
+    private void countUnread(String operation, long event) {
+        for (Object field : unread) {
+            UnreadFields.count(Objects.requireNonNullElseGet(name(field), () -> Edn.text(field)), event, unjudged);
+        }
+        if (isFinal.value != null && !(operation.equals("read") && isFinal.value instanceof Boolean)) {
+            UnreadFields.count(isFinal.name, event, unjudged);
+        }
+        if (seeks.value != null && !(seeks.value instanceof Boolean)) {
+            UnreadFields.count(seeks.name, event, unjudged);
+        }
+        if (rebalances.value != null && !(value.value instanceof List)) {
+            UnreadFields.count(rebalances.name, event, unjudged);
+        }
+    }
+
+    /** Returns the fields of clients' events that were not read. */
+    Unjudged unjudged() {
+        return unjudged;
     }
 
     /** Returns the name of the operation: where it ends without one, that with which it began. */
@@ -292,20 +348,16 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         }
         // Different systems may add spaces, and compose letters with accents differently.
         String usual = Normalizer.normalize(name.strip(), Normalizer.Form.NFC);
-        return names.computeIfAbsent(usual, _ -> (long) names.size());
+        return names.of(usual);
     }
 
     /** Returns the name that stands for {@code process}, or that itself. */
     Object client(long process) {
-        return names.entrySet().stream()
-                .filter(named -> named.getValue() == process)
-                .<Object>map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(process);
+        return names.client(process);
     }
 
     /** Returns {@code [key value]}. A completion may leave out the key of its invocation. */
-    private Object keyed(long client, String plainType) throws InvalidFieldException {
+    private Object keyed(long client, String plainType, @Nullable Object plain) throws InvalidFieldException {
         if (!conventions.keyed()) {
             throw invalid(
                     key,
@@ -321,7 +373,7 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         if (begins) {
             keys.put(client, own);
         }
-        return Arrays.asList(own, value.value);
+        return Arrays.asList(own, plain);
     }
 
     private static Outcome outcome(String type) {

@@ -9,6 +9,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.MalformedHistoryException;
 import io.ordeal.histories.op.Responder;
+import io.ordeal.histories.op.Unjudged;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -209,6 +210,8 @@ public final class HistoryReader implements Closeable {
             return cutBy(String.valueOf(end.getMessage()));
         } catch (ZipException | CharacterCodingException corrupt) {
             throw OpenFile.damaged(in.name(), in.source().line(), corrupt);
+        } catch (MalformedFileException malformed) {
+            throw count == 0 ? OtherForms.withFormsThatAreRead(malformed, in.name()) : malformed;
         }
     }
 
@@ -316,9 +319,36 @@ public final class HistoryReader implements Closeable {
         return new MalformedFileException(in.name(), line, 0, problem);
     }
 
-    /** Returns the format of the file. Jepsen's logs count as EDN, as their values are. */
+    /** Returns the format of the file. Jepsen's logs count as EDN, as their values are; other forms as JSON, where nil is a value. */
     public HistoryFormat format() {
-        return in.entries() instanceof JsonReader ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
+        return in.entries() instanceof EdnReader || in.entries() instanceof LogReader
+                ? HistoryFormat.EDN
+                : HistoryFormat.JSON_LINES;
+    }
+
+    /**
+     * Returns whether the file only tells the order of transactions within each process, as those of PolySI and dbcop do. The order of the events of different
+     * processes means nothing then.
+     */
+    public boolean hasOnlySessions() {
+        return in.entries() instanceof SessionReader;
+    }
+
+    /** Returns whether the file has requests of etcd's robustness tests. Its events only show what these did to single keys. */
+    public boolean hasEtcdRequests() {
+        return in.conventions().equals(Conventions.OF_ETCD);
+    }
+
+    /** Returns the parts of the entries so far that their events lack. */
+    public Unjudged unjudged() {
+        var all = new Unjudged();
+        if (hasEtcdRequests()) {
+            all.add("all that the requests of etcd say about several keys, leases, compactions and past revisions");
+        } else {
+            opened.forEach(file ->
+                    all.addAll(file.fields().unjudged()).addAll(file.whole().unjudged()));
+        }
+        return all;
     }
 
     /** Returns whether events have a field {@code key}. Their values are {@code [key value]} then. */

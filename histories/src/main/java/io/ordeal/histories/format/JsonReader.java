@@ -67,6 +67,17 @@ final class JsonReader implements EntryReader {
         return true;
     }
 
+    /** Reads a text that is one value. */
+    @Nullable
+    Object document() throws IOException {
+        in.hold();
+        Object value = value();
+        if (skipBlanks() != Source.END) {
+            throw unexpected("the end of the file");
+        }
+        return value;
+    }
+
     /**
      * Skips white space, comments, the brackets and commas of arrays, and the fences around a quoted file. Returns the next
      * byte without taking it.

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 
@@ -55,7 +56,7 @@ record OpenFile(
             }
             for (int bytes = PROBE_BYTES; ; bytes *= 4) {
                 String beginning = source.lookAhead(bytes);
-                var conventions = Conventions.of(reader(Source.of(beginning, "beginning"), beginning));
+                var conventions = conventions(source, beginning);
                 if (conventions.hasClients() || !source.hasMoreThan(bytes) || bytes >= MAX_PROBE_BYTES) {
                     EntryReader entries = reader(source, beginning);
                     return new OpenFile(
@@ -77,6 +78,19 @@ record OpenFile(
         }
     }
 
+    /** @throws MalformedFileException if the file has a form that is known and not read */
+    private static Conventions conventions(Source source, String beginning) throws MalformedFileException {
+        EntryReader probe = reader(Source.of(beginning, "beginning"), beginning);
+        Conventions conventions = probe instanceof SessionReader ? Conventions.OF_SESSIONS : Conventions.of(probe);
+        Optional<String> problem = probe instanceof EdnReader && !conventions.hasClients()
+                ? OtherForms.problem(beginning)
+                : Optional.empty();
+        if (problem.isPresent()) {
+            throw source.malformed(problem.get());
+        }
+        return conventions;
+    }
+
     /**
      * Returns a reader for the format that a text has.
      *
@@ -84,8 +98,18 @@ record OpenFile(
      */
     private static EntryReader reader(Source source, String beginning) {
         int entry = firstEntry(beginning);
+        if (DbcopSessions.areIn(beginning)) {
+            return new SessionReader(source, DbcopSessions::read);
+        }
+        if (PolySiSteps.isAt(beginning, entry)) {
+            return new SessionReader(source, PolySiSteps::read);
+        }
         if (JSON_OBJECT.matcher(beginning).region(entry, beginning.length()).lookingAt()) {
             return new JsonReader(source);
+        }
+        Optional<CsvHeader> header = CsvHeader.in(beginning);
+        if (header.isPresent()) {
+            return new CsvReader(source, header.get());
         }
         boolean log = entry < beginning.length()
                 && OPENS_EDN.indexOf(beginning.charAt(entry)) < 0

@@ -7,10 +7,12 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +51,7 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
     private static final List<String> CONDITIONAL = List.of("cas", "acquire");
 
     private static final List<String> FAILURES = List.of("error", "err", "exception", "failed", "timeout", "timed_out");
-    private static final List<String> SUCCESSES = List.of("ok", "success", "status", "outcome");
+    static final List<String> SUCCESSES = List.of("ok", "success", "status", "outcome");
     private static final List<String> GOOD = List.of(
             "ok",
             "200 ok",
@@ -91,7 +93,11 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
 
     private final Conventions conventions;
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    private final Map<Object, Long> processes = new HashMap<>();
+    /** The fields that were parts of the output. */
+    private final List<String> outputParts = new ArrayList<>();
+
+    private final Unjudged unjudged = new Unjudged();
+    private final ProcessNumbers processes = new ProcessNumbers();
     private final Map<Long, Object> clients = new HashMap<>();
     /** By process: when its last operation ended. */
     private final Map<Long, Long> ends = new HashMap<>();
@@ -119,6 +125,7 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
 
     void clear() {
         fields.clear();
+        outputParts.clear();
     }
 
     /** The fields of an input or output belong to the operation. */
@@ -129,9 +136,24 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
             parts.forEach(this);
         } else if (value instanceof Map<?, ?> parts && name.equals("output")) {
             fields.put(name, value);
-            parts.forEach((part, own) -> fields.put("value".equalsIgnoreCase(name(part)) ? name : lower(part), own));
+            parts.forEach((part, own) -> {
+                if ("value".equalsIgnoreCase(name(part))) {
+                    fields.put(name, own);
+                } else {
+                    outputParts.add(lower(part));
+                    put(lower(part), own);
+                }
+            });
         } else {
-            fields.put(name, value);
+            put(name, value);
+        }
+    }
+
+    /** Of two fields with one name, such as in the input and in the output, the last one counts. */
+    private void put(String name, @Nullable Object value) {
+        Object before = fields.put(name, value);
+        if (before != null && !before.equals(value)) {
+            unjudged.add("the first of two fields \"" + MalformedFileException.excerpt(name) + "\"");
         }
     }
 
@@ -171,12 +193,51 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
         long end = time(END);
         Outcome outcome = outcome(plain, end);
         long process = process(client, start, outcome == Outcome.INFO ? Long.MAX_VALUE : end);
+        countUnread(plain, argument, result);
         var begin = new Invocation(index, start, process, plain, keyed(key, argument));
         return outcome == Outcome.INFO
                 ? List.of(begin)
                 : List.of(
                         begin,
                         new Completion(index + 1, end, process, outcome, plain, keyed(key, result), Optional.empty()));
+    }
+
+    /** Counts the fields that say something which the events lack. Sorting by time numbers the events again, so none is named. */
+    private void countUnread(String plain, @Nullable Object argument, @Nullable Object result) {
+        var read = new HashSet<String>();
+        Stream.of(FAILURES, SUCCESSES).forEach(read::addAll);
+        if (ASKING.contains(plain)) {
+            read.addAll(PRESENCES);
+        }
+        Stream.of(F, CLIENT, List.of(Conventions.KEY, conventions.keyField()))
+                .forEach(names -> firstName(names).ifPresent(read::add));
+        Stream.of(BEGIN, END)
+                .forEach(time -> fields.keySet().stream()
+                        .filter(time.asMatchPredicate())
+                        .findFirst()
+                        .ifPresent(read::add));
+        if (CONDITIONAL.contains(plain) && first(RESULT) instanceof Boolean) {
+            firstName(RESULT).ifPresent(read::add);
+        }
+        if (fields.get("output") instanceof Map<?, ?> output && !outputParts.isEmpty()) {
+            read.addAll(output.equals(result) ? outputParts : List.of("output"));
+        }
+        fields.forEach((name, value) -> {
+            boolean isUsed = (ARGUMENT.contains(name) && Objects.equals(value, argument))
+                    || (RESULT.contains(name) && Objects.equals(value, result));
+            if (value != null && !value.equals("") && !isUsed && !read.contains(name)) {
+                UnreadFields.count(name, Unjudged.NO_EVENT, unjudged);
+            }
+        });
+    }
+
+    private Optional<String> firstName(List<String> names) {
+        return names.stream().filter(name -> fields.get(name) != null).findFirst();
+    }
+
+    /** Returns what was left out of the operations so far. */
+    Unjudged unjudged() {
+        return unjudged;
     }
 
     private List<Event> events(long index, Map<?, ?> request) throws InvalidFieldException {
@@ -276,8 +337,7 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
 
     /** Returns the number of a client, or another one if that has an operation that had not ended by {@code start}. */
     private long process(Object client, long start, long end) {
-        long process = processes.computeIfAbsent(
-                client, it -> it instanceof Long number && number >= 0 ? number : (long) processes.size());
+        long process = processes.of(Objects.requireNonNull(EventFields.number(client)));
         separated += ends.getOrDefault(process, -1L) == start ? 1 : 0;
         while (ends.getOrDefault(process, -1L) >= start) {
             process += NEXT_PROCESS;

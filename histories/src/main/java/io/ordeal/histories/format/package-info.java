@@ -1,11 +1,12 @@
 /**
- * Reads and writes history files: Jepsen's EDN, and JSON lines, both optionally compressed with gzip. Arrays in JSON
- * and Jepsen's logs are read, too. The content of a file decides its format, not its name.
+ * Reads and writes history files: Jepsen's EDN, and JSON lines, both optionally compressed with gzip. Arrays in JSON,
+ * Jepsen's logs, CSV, and the transactions of PolySI and dbcop are read, too. The content of a file decides its format, not its name.
  * {@link io.ordeal.histories.format.HistoryReader} and {@link io.ordeal.histories.format.HistoryWriter} do it event
  * by event, so that files may be larger than memory. The same events always give the same bytes.
  *
  * <p>An entry has the fields {@code :index}, {@code :time}, {@code :process}, {@code :type}, {@code :f},
- * {@code :value}, {@code :key} and {@code :error}, in any order; others are ignored. Index, time and key may be missing.
+ * {@code :value}, {@code :key} and {@code :error}, in any order; others are
+ * {@linkplain io.ordeal.histories.format.HistoryReader#unjudged counted}. Index, time and key may be missing.
  * The process is an integer, a name or {@code :nemesis}; a note of a tool has the type {@code :info} and no process
  * (nil). A key becomes part of the value, {@code [key value]}; see
  * {@link io.ordeal.histories.format.HistoryReader#isKeyed}. Time and key may have other usual names, if all events of clients have them. An

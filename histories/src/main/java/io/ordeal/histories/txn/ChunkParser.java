@@ -1,5 +1,6 @@
 package io.ordeal.histories.txn;
 
+import io.ordeal.histories.format.UnreadFields;
 import io.ordeal.histories.txn.Chunk.Head;
 import io.ordeal.histories.txn.Chunk.Kind;
 import io.ordeal.histories.txn.Chunk.ListText;
@@ -69,6 +70,9 @@ final class ChunkParser {
 
     private Kind kind = Kind.OTHER;
     private boolean isTransaction;
+    /** Whether it has a field that the verdict has to name as not judged, which only the general reader does. */
+    private boolean hasUnread;
+
     private long process;
     private long time;
     private long index;
@@ -107,6 +111,7 @@ final class ChunkParser {
     private void event() throws UnusualFormException {
         kind = Kind.OTHER;
         isTransaction = false;
+        hasUnread = false;
         process = Chunk.MISSING;
         time = Chunk.MISSING;
         index = Chunk.MISSING;
@@ -124,7 +129,7 @@ final class ChunkParser {
         require(buffer[at] == '\n' || at >= end);
         require(has(Field.TYPE) && has(Field.PROCESS));
         boolean isClient = process != Chunk.MISSING;
-        require(isClient ? isTransaction && has(Field.VALUE) : kind == Kind.INFO);
+        require(isClient ? isTransaction && has(Field.VALUE) && !hasUnread : kind == Kind.INFO);
         chunk.events()
                 .add(new Head(
                         isClient ? kind : Kind.OTHER,
@@ -152,10 +157,12 @@ final class ChunkParser {
             }
         }
         take(':');
+        int name = at;
         while (buffer[at] != ' ') {
             require(buffer[at] == '-' || Character.isLetterOrDigit(buffer[at]));
             at++;
         }
+        hasUnread |= UnreadFields.matters(new String(buffer, name, at - name, StandardCharsets.US_ASCII));
         skipBlanks();
         skip();
     }

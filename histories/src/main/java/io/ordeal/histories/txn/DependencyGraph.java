@@ -8,8 +8,10 @@ final class DependencyGraph {
 
     private final TransactionTable transactions;
     private final VersionOrder order;
+    private final boolean hasRealTime;
 
-    private DependencyGraph(VersionOrder order) {
+    private DependencyGraph(VersionOrder order, boolean hasRealTime) {
+        this.hasRealTime = hasRealTime;
         this.transactions = order.versions().transactions();
         this.order = order;
     }
@@ -19,8 +21,9 @@ final class DependencyGraph {
         return transactions.count() + transactions.epochs();
     }
 
-    static Graph of(VersionOrder order) {
-        var dependencies = new DependencyGraph(order);
+    /** @param hasRealTime whether the order of events tells which transaction had ended before one of another process began */
+    static Graph of(VersionOrder order, boolean hasRealTime) {
+        var dependencies = new DependencyGraph(order, hasRealTime);
         return Graph.of(firstFreeNode(dependencies.transactions) + order.nodes(), dependencies::edges);
     }
 
@@ -71,7 +74,7 @@ final class DependencyGraph {
             sink.edge(transactions.previous()[transaction], transaction, Dependency.PROCESS);
         }
         sink.edge(epochs + transactions.born()[transaction], transaction, Dependency.FREE);
-        if (transactions.done()[transaction] != TransactionTable.NEVER) {
+        if (hasRealTime && transactions.done()[transaction] != TransactionTable.NEVER) {
             sink.edge(transaction, epochs + transactions.done()[transaction], Dependency.REALTIME);
         }
     }

@@ -48,6 +48,11 @@ record LaterVersions(int[] from, int[] next) {
         }
     }
 
+    /** Returns no order of any two versions. */
+    static LaterVersions unknown(Versions versions) {
+        return new Pairs().of(versions.count());
+    }
+
     /**
      * Returns what follows from an order of transactions that the store has told.
      *

@@ -37,6 +37,7 @@ public final class TransactionAudit implements Audit {
     private long now = Event.UNTIMED;
     private long lastLook = Event.UNTIMED;
     private boolean violated;
+    private boolean hasRealTime = true;
 
     public TransactionAudit(DataType type, ConsistencyModel expected) {
         this(type, expected, KeyAssumption.NONE);
@@ -63,6 +64,13 @@ public final class TransactionAudit implements Audit {
      */
     public static TransactionAudit withOrder(ConsistencyModel expected, Map<Long, Long> places) {
         return new TransactionAudit(DataType.REGISTER, expected, KeyAssumption.NONE, Map.copyOf(places));
+    }
+
+    /** Returns an audit of registers in a history that only tells the order of the transactions within each process. */
+    public static TransactionAudit ofSessions(ConsistencyModel expected, KeyAssumption assumption) {
+        var audit = new TransactionAudit(DataType.REGISTER, expected, assumption);
+        audit.hasRealTime = false;
+        return audit;
     }
 
     /**
@@ -125,7 +133,7 @@ public final class TransactionAudit implements Audit {
         KeyAnomalies.find(order.versions(), findings);
         StepAnomalies.find(order.versions(), findings);
         var cycles = new CycleCases(order, findings);
-        Graph graph = DependencyGraph.of(order);
+        Graph graph = DependencyGraph.of(order, hasRealTime);
         var components = Components.of(graph, Dependency.ALL);
         CycleSearch.search(graph, components, transactions.count(), cycles::add);
         boolean isSerial = components.cyclic().isEmpty()
@@ -143,7 +151,7 @@ public final class TransactionAudit implements Audit {
                 ? LaterVersions.given(versions, places)
                 : assumption == KeyAssumption.SEQUENTIAL_KEYS
                         ? LaterVersions.byProcess(versions)
-                        : LaterVersions.byTime(versions);
+                        : hasRealTime ? LaterVersions.byTime(versions) : LaterVersions.unknown(versions);
         boolean certain = !places.isEmpty() || assumption != KeyAssumption.NONE;
         return new VersionOrder(versions, later, certain);
     }

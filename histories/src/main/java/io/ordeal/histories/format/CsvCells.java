@@ -1,0 +1,97 @@
+package io.ordeal.histories.format;
+
+import static io.ordeal.histories.format.MalformedFileException.excerpt;
+
+import io.ordeal.histories.format.EventFields.InvalidFieldException;
+import io.ordeal.histories.op.Plain;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the cells of a CSV file, which are all text, into values. Quotation marks change nothing: spreadsheets add and remove them. */
+final class CsvCells {
+
+    private static final Pattern INTEGER = Pattern.compile("-?(?:0|[1-9][0-9]{0,99})");
+    private static final Pattern FRACTION = Pattern.compile("-?(?:0|[1-9][0-9]{0,17})\\.[0-9]{1,18}");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("[0-9]{1,18},[0-9]{1,18}");
+    /** Either a fraction or thousands. */
+    private static final Pattern THREE_PLACES = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
+    /** How spreadsheets save a long number, without its last digits. */
+    private static final Pattern ROUNDED = Pattern.compile("-?[0-9](?:[.,][0-9]+)?E\\+[0-9]{2,3}");
+
+    private static final List<String> NIL = List.of("", "nil", "null");
+    private static final List<String> FLAGS = List.of("ok", "success", "found", "exists", "failed", "timed_out");
+    private static final List<String> YES = List.of("1", "yes", "y", "t");
+    private static final List<String> NO = List.of("0", "no", "n", "f");
+
+    private final CsvHeader header;
+    private final Map<String, Boolean> isTime = new HashMap<>();
+
+    CsvCells(CsvHeader header) {
+        this.header = header;
+        header.names().forEach(name -> isTime.put(name, WholeOperation.isTime(name) || Conventions.isTimeField(name)));
+    }
+
+    /** Returns the value of a cell in a column. */
+    @Nullable
+    Object value(String column, String cell) throws InvalidFieldException {
+        String word = cell.toLowerCase(Locale.ROOT);
+        if (ROUNDED.matcher(cell).matches()) {
+            throw new InvalidFieldException(
+                    "%s is %s, which a spreadsheet has rounded; save it with all its digits, as text"
+                            .formatted(excerpt(column), cell));
+        }
+        if (NIL.contains(word)) {
+            // An empty cell does not say that the operation succeeded.
+            return header.hasWholeOperations() && WholeOperation.SUCCESSES.contains(column) ? "" : null;
+        }
+        if (FLAGS.contains(column) && (YES.contains(word) || NO.contains(word))) {
+            return YES.contains(word);
+        }
+        if (word.equals("true") || word.equals("false")) {
+            return word.equals("true");
+        }
+        return plain(isTime.getOrDefault(column, false) ? time(column, cell) : cell);
+    }
+
+    /** Returns a time with a decimal point. Semicolons are the separator where a comma is the decimal sign, and a point groups thousands. */
+    private String time(String column, String cell) throws InvalidFieldException {
+        if (THREE_PLACES.matcher(cell).matches() && (cell.contains(",") || header.separator() == ';')) {
+            throw new InvalidFieldException(
+                    "%s is %s, which may be a fraction or thousands; write times as whole numbers without separators"
+                            .formatted(excerpt(column), cell));
+        }
+        return DECIMAL_COMMA.matcher(cell).matches() ? cell.replace(',', '.') : cell;
+    }
+
+    private static @Nullable Object plain(String cell) {
+        if (INTEGER.matcher(cell).matches()) {
+            return Plain.of(new BigInteger(cell));
+        }
+        if (FRACTION.matcher(cell).matches()) {
+            return Plain.comparable(Double.valueOf(cell));
+        }
+        return cell.startsWith("[") || cell.startsWith("{") || cell.startsWith("#{")
+                ? collection(cell)
+                : Normalizer.normalize(cell, Normalizer.Form.NFC);
+    }
+
+    /** Returns a list, set or map in JSON or EDN; the text itself if it is neither. */
+    private static @Nullable Object collection(String cell) {
+        try {
+            return new JsonReader(Source.of(cell, "cell")).document();
+        } catch (IOException noJson) {
+            try {
+                return Edn.parse(cell);
+            } catch (MalformedFileException noEdn) {
+                return cell;
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.ordeal.histories.format;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The line of a CSV file that names its columns.
+ *
+ * @param linesAbove such as a title, or Excel's {@code sep=;}
+ * @param names in small letters, with underscores for spaces; empty for a column without a name
+ */
+record CsvHeader(int linesAbove, char separator, List<String> names) {
+
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+    private static final int MAX_LINES_ABOVE = 20;
+    private static final int MAX_LENGTH = 10_000;
+
+    /** A line of EDN or JSON is no header, whatever words it has. */
+    private static final Pattern NO_HEADER = Pattern.compile("[{}]");
+
+    /** Returns the header, if the beginning of a file has one with the columns of events or of whole operations. */
+    static Optional<CsvHeader> in(String beginning) {
+        List<String> lines = beginning.lines().limit(MAX_LINES_ABOVE + 1).toList();
+        for (int above = 0; above < lines.size(); above++) {
+            String line = lines.get(above);
+            if (line.length() > MAX_LENGTH || NO_HEADER.matcher(line).find()) {
+                break;
+            }
+            for (char separator : SEPARATORS) {
+                var header = new CsvHeader(above, separator, names(line, separator));
+                if (header.hasWholeOperations() || header.hasEvents()) {
+                    return Optional.of(header);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> names(String line, char separator) {
+        return Stream.of(line.split(Pattern.quote(String.valueOf(separator)), -1))
+                .map(CsvHeader::name)
+                .toList();
+    }
+
+    /** Returns the name of a column as a field, such as {@code start_ms} for {@code Start (ms)}. */
+    static String name(String cell) {
+        return cell.toLowerCase(Locale.ROOT)
+                .replaceAll("[\\s\\h\"'()\\[\\]]+", " ")
+                .strip()
+                .replace(' ', '_');
+    }
+
+    boolean hasWholeOperations() {
+        return WholeOperation.isIn(names);
+    }
+
+    private boolean hasEvents() {
+        return names.contains("type") && (names.contains("process") || names.contains("f"));
+    }
+}
