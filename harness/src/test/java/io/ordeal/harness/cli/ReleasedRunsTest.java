@@ -22,6 +22,7 @@ class ReleasedRunsTest {
 
     private static final String FIRST = "6fda396";
     private static final String SECOND = "0f30884e";
+    private static final String THIRD = "ecc5e409";
 
     @TempDir
     private Path folder = Path.of("");
@@ -166,6 +167,34 @@ class ReleasedRunsTest {
         var compared = ordeal((suite + " --name second --previous " + summary).split(" ", -1));
         assertThat(compared.out()).contains("INVALID linearizable: stale read").doesNotContain("NEW");
         assertThat(compared.err()).doesNotContain("nothing to compare with");
+    }
+
+    @Test
+    void runsOfTheThirdReleaseAreCheckedAndReplayed() throws IOException {
+        unpack(THIRD, "runs.zip", folder);
+        String mixture = folder.resolve("store/mixture").toString();
+        var checked = ordeal(
+                "check", mixture, "--report", folder.resolve("report.html").toString());
+        assertThat(checked.code()).as("%s", checked).isZero();
+        assertThat(folder.resolve("report.html")).isNotEmptyFile();
+        var replayed =
+                ordeal("replay", mixture, "--store", folder.resolve("replayed").toString());
+        assertThat(replayed.code()).as("%s", replayed).isIn(0, 3);
+        assertThat(replayed.err()).contains("register,queue,lock");
+
+        // A simulated database, whose disk fault had no effect.
+        var database = ordeal("check", folder.resolve("store/java").toString());
+        assertThat(database.code()).as("%s", database).isIn(0, 3);
+        assertThat(database.out()).contains("set-full", "unique-ids");
+    }
+
+    @Test
+    void suiteOfTheThirdReleaseIsMerged() throws IOException {
+        unpack(THIRD, "runs.zip", folder);
+        String store = folder.resolve("store").toString();
+        var merged = ordeal("suite", "merge", store + "/suites/night", "--name", "again", "--store", store);
+        assertThat(merged.code()).as("%s", merged).isEqualTo(1);
+        assertThat(merged.out()).contains("2 runs of 1 combination", "stale read");
     }
 
     private List<String> faults(String file) throws IOException {

@@ -113,7 +113,8 @@ class ReleasedFlagsTest {
     @ParameterizedTest
     @CsvSource({
         "--checker, linearizable set set-full set-full-linearizable counter queue total-queue unique-ids watch append ttl lock"
-                + " fifo-queue auth membership list-append rw-register increasing-ids stats",
+                + " fifo-queue auth membership list-append rw-register increasing-ids stats"
+                + " at-least-once exactly-once mutual-exclusion bank log durability",
         "--model, register cas-register multi-register kv mutex owner-aware-mutex set clearable-set set-element counter"
                 + " fifo-queue unordered-queue priority-queue stack etcd-v2-key",
         "--checker list-append --consistency, read-uncommitted read-committed cursor-stability monotonic-view"

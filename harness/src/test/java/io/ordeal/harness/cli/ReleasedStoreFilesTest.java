@@ -1,0 +1,118 @@
+package io.ordeal.harness.cli;
+
+import static io.ordeal.harness.cli.CommandResult.ordeal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.definition.ClientProgram;
+import io.ordeal.harness.definition.EtcdApi;
+import io.ordeal.harness.definition.NodeImage;
+import io.ordeal.harness.definition.Requests;
+import io.ordeal.harness.definition.StoreDefinition;
+import io.ordeal.harness.definition.Template;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.h2.Driver;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Store files with the fields that commit ecc5e409 added. These tests pass with a build of that commit, too. */
+class ReleasedStoreFilesTest {
+
+    private static final Path FILES = Path.of("src/test/resources/released/ecc5e409");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    /** Serves only if it gets its file and its property. */
+    public static final class Configured {
+        public static void main(String[] arguments) throws IOException {
+            if (Files.readString(Path.of(arguments[0])).equals("port=8080")
+                    && Integer.getInteger("store.number") == 1) {
+                CarelessStore.main(new String[] {arguments[1]});
+            }
+        }
+    }
+
+    private static String text(String name) throws IOException {
+        return Files.readString(FILES.resolve(name));
+    }
+
+    private CommandResult simulate(String name, String workloads) throws IOException {
+        String driver =
+                Driver.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        String classes = Path.of("target", "test-classes").toAbsolutePath().toString();
+        Path file = Files.writeString(
+                folder.resolve(name), text(name).replace("DRIVER", driver).replace("CLASSES", classes));
+        return ordeal(
+                "test",
+                "--system=" + file,
+                "--workload=" + workloads,
+                "--nodes=1",
+                "--concurrency=3",
+                "--faults=none",
+                "--time-limit=1s",
+                "--seed=1",
+                "--store=" + folder.resolve("store"));
+    }
+
+    @Test
+    void storeInJavaGetsItsFilesAndProperties() throws IOException {
+        CommandResult ended = simulate("java.yaml", "register");
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
+    @Test
+    void databaseRunsTheStatementsOfItsFile() throws IOException {
+        CommandResult ended = simulate("jdbc.yaml", "register,set-eventual,ids");
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
+    @Test
+    void clientProgramAndVersionsAreRead() throws IOException {
+        StoreDefinition store = StoreDefinition.parse(text("client.yaml"));
+        assertThat(store.versions()).containsExactly(new NodeImage("shop:1", false), new NodeImage(".", true));
+        assertThat(store.canDowngrade()).isFalse();
+        var client = (ClientProgram) store.access();
+        assertThat(client.command())
+                .extracting(Template::text)
+                .containsExactly("python3", "client.py", "$host", "$port", "$node", "$number");
+        assertThat(client.swaps()).isTrue();
+    }
+
+    @Test
+    void apiOfEtcdIsRead() throws IOException {
+        StoreDefinition store = StoreDefinition.parse(text("etcd.yaml"));
+        assertThat(store.access()).isEqualTo(EtcdApi.V3);
+        assertThat(store.leader().orElseThrow().path()).isEqualTo("/metrics");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "queue-in-order",
+                "queue-exactly-once",
+                "queue-at-least-once",
+                "set",
+                "set-eventual",
+                "counter",
+                "ids",
+                "mutex",
+                "log",
+                "bank",
+                "txn-serializable",
+                "txn-read-committed"
+            })
+    void requestsDescribeEachWorkload(String workload) throws IOException {
+        String text = text("requests.yaml");
+        TestPlan plan =
+                TestPlan.builder().system("store.yaml", text).workload(workload).build();
+        assertThat(Workloads.of(plan).checkers()).isNotEmpty();
+        assertThat(((Requests) StoreDefinition.parse(text).access()).acknowledge())
+                .isPresent();
+    }
+}
