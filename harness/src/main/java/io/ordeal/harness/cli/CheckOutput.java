@@ -53,14 +53,19 @@ final class CheckOutput {
 
     /** Prints a finding without its explanations, and returns the verdict. */
     Verdict print(HistoryFile history, Judgement judgement) {
+        return print(history, judgement, history.operations(), history.succeeded());
+    }
+
+    /** The same for a check that has counted the operations itself. */
+    Verdict print(HistoryFile history, Judgement judgement, long operations, long succeeded) {
         Finding finding = judgement.finding();
         line(String.format(
                 Locale.ROOT,
                 "%s   %s   %s, %,d ok",
                 history.name(),
                 finding.checker(),
-                Count.of(history.operations(), "operation"),
-                history.succeeded()));
+                Count.of(operations, "operation"),
+                succeeded));
         if (finding.verdict() == Verdict.INVALID) {
             interrupt.violationFound(() -> {
                 printViolations(finding, origin(history, judgement));
@@ -69,7 +74,7 @@ final class CheckOutput {
             });
             return Verdict.INVALID;
         }
-        Verdict verdict = history.succeeded() == 0 ? Verdict.VACUOUS : finding.verdict();
+        Verdict verdict = succeeded == 0 ? Verdict.VACUOUS : finding.verdict();
         line(verdict + "   " + (verdict == Verdict.VACUOUS ? "no operation succeeded" : finding.summary()));
         judgement.assumption().ifPresent(assumption -> line("  " + assumption));
         return verdict;
@@ -126,17 +131,18 @@ final class CheckOutput {
             printed.add(LinearizabilityText.of(counterexample) + ".");
             counterexample.stretch().ifPresent(stretch -> printed.add(LinearizabilityText.of(stretch) + "."));
         }
-        RunSummary.print(
-                explanations.stream()
-                        .map(explanation -> new Explanation(
-                                explanation.sentences().stream()
-                                        .filter(sentence -> !printed.contains(sentence))
-                                        .toList(),
-                                explanation.cited()))
-                        .filter(explanation -> !explanation.sentences().isEmpty())
-                        .toList(),
-                "the page that --report writes",
-                text);
+        explain(explanations.stream()
+                .map(explanation -> new Explanation(
+                        explanation.sentences().stream()
+                                .filter(sentence -> !printed.contains(sentence))
+                                .toList(),
+                        explanation.cited()))
+                .filter(explanation -> !explanation.sentences().isEmpty())
+                .toList());
+    }
+
+    void explain(List<Explanation> explanations) {
+        RunSummary.print(explanations, "the page that --report writes", text);
     }
 
     void write(String history, Judgement judgement, Verdict verdict, List<Explanation> explanations) {

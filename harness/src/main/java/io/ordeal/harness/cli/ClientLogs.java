@@ -75,6 +75,10 @@ final class ClientLogs {
      * @param areOfOneRun whether the user says so
      */
     static List<List<Path>> histories(List<Path> files, boolean areOfOneRun, Terminal terminal) throws IOException {
+        Optional<Path> report = EtcdReportCheck.folderOf(files);
+        if (report.isPresent()) {
+            return List.of(List.of(report.get()));
+        }
         List<List<Path>> apart = files.stream().map(List::of).toList();
         Optional<Path> other =
                 files.stream().filter(file -> !Files.isRegularFile(file)).findFirst();

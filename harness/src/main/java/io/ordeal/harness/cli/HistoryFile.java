@@ -10,6 +10,7 @@ import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.checker.Check;
 import io.ordeal.histories.checker.FileCheck;
 import io.ordeal.histories.checker.FileCheck.Counts;
+import io.ordeal.histories.etcd.EtcdReport;
 import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.format.HistoryOrigin;
 import io.ordeal.histories.format.HistoryReader;
@@ -63,6 +64,7 @@ final class HistoryFile implements Closeable {
     private static final int EVENT_BYTES = 160;
 
     private final HistoryLocation location;
+    private final Truncation truncation;
     private final Terminal terminal;
     private HistoryReader reader;
     private final ReadResults reads;
@@ -92,7 +94,8 @@ final class HistoryFile implements Closeable {
      */
     record Whole(History history, ClusterEvents nodeEvents) {}
 
-    private HistoryFile(HistoryLocation location, HistoryReader reader, Terminal terminal) {
+    private HistoryFile(HistoryLocation location, HistoryReader reader, Truncation truncation, Terminal terminal) {
+        this.truncation = truncation;
         this.location = location;
         this.reader = reader;
         this.reads = new ReadResults(reader.format());
@@ -102,7 +105,7 @@ final class HistoryFile implements Closeable {
     /** @throws CommandException if the file is missing or damaged */
     static HistoryFile open(HistoryLocation location, Truncation truncation, Terminal terminal) throws IOException {
         try {
-            return new HistoryFile(location, HistoryReader.open(location.files(), truncation), terminal);
+            return new HistoryFile(location, HistoryReader.open(location.files(), truncation), truncation, terminal);
         } catch (MalformedFileException damaged) {
             throw refused(damaged);
         }
@@ -148,6 +151,17 @@ final class HistoryFile implements Closeable {
     /** Returns whether this is a report of etcd's robustness tests, or a part of one. */
     boolean isEtcdReport() {
         return location.report().isPresent() || (reader.hasEtcdRequests() && location.isStored());
+    }
+
+    /** @throws CommandException if a file of the report is damaged */
+    EtcdReport readEtcdReport() throws IOException {
+        try {
+            return location.report().isPresent()
+                    ? EtcdReport.read(location.report().get(), truncation)
+                    : EtcdReport.readPart(location.files(), truncation);
+        } catch (MalformedFileException | TruncatedFileException damaged) {
+            throw refused(damaged);
+        }
     }
 
     /** Returns whether the file ends before the history does. In the history of a whole run, each operation ends. */
@@ -246,7 +260,7 @@ final class HistoryFile implements Closeable {
         }
         if (isRead) {
             Terminal silent = Terminal.standard(new PrintWriter(Writer.nullWriter()));
-            try (var again = new HistoryFile(location, again(), silent)) {
+            try (var again = new HistoryFile(location, again(), truncation, silent)) {
                 return again.read(begin);
             }
         }

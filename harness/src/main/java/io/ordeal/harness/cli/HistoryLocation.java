@@ -4,6 +4,7 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.harness.workload.Workloads;
+import io.ordeal.histories.etcd.EtcdReport;
 import io.ordeal.histories.format.HistoryOrigin;
 import io.ordeal.histories.format.HistoryReader;
 import io.ordeal.histories.format.Truncation;
@@ -50,10 +51,14 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
         if (!Files.isDirectory(path)) {
             return ofFile(path);
         }
-        List<Path> clients = ofEtcd(path);
+        List<Path> clients = EtcdReportCheck.requestFiles(path);
         if (!clients.isEmpty()) {
             return new HistoryLocation(clients, Optional.empty(), false, Optional.of(path));
         }
+        if (Files.exists(path.resolve(EtcdReport.REQUESTS))) {
+            return ofFile(path.resolve(EtcdReport.REQUESTS));
+        }
+        requireNoSuite(path);
         var run = new RunFolder(path);
         boolean planned = Files.exists(run.plan());
         return planned || Files.exists(run.history())
@@ -61,14 +66,14 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
                 : new HistoryLocation(ofJepsen(path), Optional.empty(), false);
     }
 
-    /** Returns the operations of all clients in a report of etcd's robustness tests. */
-    private static List<Path> ofEtcd(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(each -> String.valueOf(each.getFileName()).startsWith("client-"))
-                    .map(client -> client.resolve("operations.json"))
-                    .filter(Files::exists)
-                    .sorted()
-                    .toList();
+    /** A suite has no history of its own. */
+    private static void requireNoSuite(Path folder) throws IOException {
+        if (Files.exists(folder.resolve("suite.json"))) {
+            String runs = RunFolder.all(folder).stream()
+                    .findFirst()
+                    .map(run -> "; to check one of its runs, name its folder, such as " + run.path())
+                    .orElse("");
+            throw new CommandException(folder + ": this is a suite, whose verdicts are in summary.md" + runs);
         }
     }
 
@@ -124,7 +129,11 @@ record HistoryLocation(List<Path> files, Optional<RunFolder> run, boolean comple
         if (run.isEmpty()) {
             return origin.flatMap(HistoryOrigin::workload).flatMap(HistoryLocation::known);
         }
-        Workload workload = Workloads.named(run.get().readPlan().workload());
+        String name = run.get().readPlan().workload();
+        if (complete && known(name).isEmpty() && Files.exists(run.get().results())) {
+            return Optional.empty();
+        }
+        Workload workload = Workloads.named(name);
         return Optional.of(complete || workload.parts().size() == 1 ? workload : part(workload, run.get()));
     }
 

@@ -1,5 +1,6 @@
 package io.ordeal.harness.cli;
 
+import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.report.Report;
 import io.ordeal.harness.verdict.Finding;
@@ -23,6 +24,7 @@ final class HistoryReport {
     private final Path page;
     private final List<Finding> findings = new ArrayList<>();
     private boolean keyed;
+    private Optional<HistoryFile.Whole> shown = Optional.empty();
 
     HistoryReport(Path page) {
         this.page = page;
@@ -33,7 +35,23 @@ final class HistoryReport {
         keyed = byKey
                 || (checker instanceof LinearizabilityChecker<?> linearizable
                         && linearizable.model().isMap());
+        if (shown.isPresent()) {
+            // The page shows the events of the file, which the evidence so far does not cite.
+            shown = Optional.empty();
+            findings.replaceAll(it -> new Finding(it.checker(), it.verdict(), it.summary()));
+        }
         findings.add(finding);
+    }
+
+    /** Adds a finding that no checker of this command gave. */
+    void add(Finding finding) {
+        findings.add(finding);
+    }
+
+    /** Adds a finding about other operations than the events of the file give, and shows these. */
+    void add(Finding finding, History operations) {
+        findings.add(finding);
+        shown = Optional.of(new HistoryFile.Whole(operations, ClusterEvents.NONE));
     }
 
     /**
@@ -43,7 +61,7 @@ final class HistoryReport {
      * @param plan of the run that the history is from, if it is known
      */
     void write(HistoryFile file, String command, Optional<TestPlan> plan) throws IOException {
-        HistoryFile.Whole whole = file.whole();
+        HistoryFile.Whole whole = shown.isPresent() ? shown.get() : file.whole();
         History all = whole.history();
         if (all.operations().stream().noneMatch(operation -> operation.outcome() == Outcome.OK)) {
             findings.add(new Finding("activity", Verdict.VACUOUS, "no operation succeeded"));

@@ -28,7 +28,7 @@ record Judgement(Finding finding, Optional<String> assumption) {
     private static final String OTHER_TYPE =
             "; but these differ only in that one is a text: write what was written and what was read in the same way";
 
-    private Judgement(Finding finding) {
+    Judgement(Finding finding) {
         this(finding, Optional.empty());
     }
 

@@ -181,7 +181,7 @@ public final class Main {
             case NoClassDefFoundError missing ->
                 Optional.of("the installation is incomplete, unpack or build it again: there is no class "
                         + missing.getMessage());
-            case OutOfMemoryError _ -> Optional.of("out of memory; give Java a larger heap with -Xmx");
+            case OutOfMemoryError _ -> Optional.of("out of memory; " + largerHeap());
             case StoreException failure ->
                 Optional.of("cannot write the run store: " + reason(failure.getCause())
                         + "; choose another with --store DIR");
@@ -190,6 +190,13 @@ public final class Main {
                 Optional.ofNullable(wrapped.getCause()).map(Main::reason);
             default -> Optional.empty();
         };
+    }
+
+    /** Says how to give Java four times the heap that it has. */
+    static String largerHeap() {
+        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+        return "the heap has %s MiB; for a larger one, put JAVA_TOOL_OPTIONS=-Xmx%sg before the command"
+                .formatted(mebibytes, Math.ceilDiv(4 * mebibytes, 1024));
     }
 
     /** Describes what went wrong with a file. The JDK's own message is often no more than the file's name. */

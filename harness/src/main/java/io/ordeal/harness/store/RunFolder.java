@@ -281,7 +281,8 @@ public record RunFolder(Path path) {
         return path.resolve("minimal.jsonl");
     }
 
-    private Path results() {
+    /** What the run found. Exists once the run has ended. */
+    public Path results() {
         return path.resolve("results.json");
     }
 
@@ -293,6 +294,17 @@ public record RunFolder(Path path) {
     public Optional<Verdict> readVerdict() throws IOException {
         return Files.exists(results())
                 ? Optional.of(ResultsJson.verdict(Files.readString(results())))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns what the run found; empty if there are no results.
+     *
+     * @throws IllegalArgumentException if they lack a verdict
+     */
+    public Optional<StoredResults> readResults() throws IOException {
+        return Files.exists(results())
+                ? Optional.of(StoredResults.parse(Files.readString(results())))
                 : Optional.empty();
     }
 

@@ -1,0 +1,47 @@
+package io.ordeal.harness.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ordeal.harness.verdict.Finding;
+import io.ordeal.harness.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a run found, as any release has written it.
+ *
+ * @param findings without their evidence
+ * @param explanations the sentences about each violation that no operations of the history show
+ */
+public record StoredResults(
+        Verdict verdict, boolean interrupted, List<Finding> findings, List<List<String>> explanations) {
+
+    /** @throws IllegalArgumentException if a verdict is missing or unknown */
+    static StoredResults parse(String text) throws JsonProcessingException {
+        JsonNode json = new ObjectMapper().readTree(text);
+        Verdict verdict = Verdict.valueOf(json.path("verdict").asText());
+        var findings = new ArrayList<Finding>();
+        for (JsonNode finding : json.path("findings")) {
+            Verdict own = Verdict.valueOf(finding.path("verdict").asText());
+            // A finding that is worse than the run did not count, also where a release did not say so.
+            boolean required = finding.path("required").asBoolean(true) && verdict.worst(own) == verdict;
+            findings.add(new Finding(
+                    finding.path("checker").asText(),
+                    own,
+                    finding.path("summary").asText(),
+                    Optional.empty(),
+                    required));
+        }
+        var explanations = new ArrayList<List<String>>();
+        for (JsonNode explanation : json.path("explanations")) {
+            var sentences = new ArrayList<String>();
+            explanation.path("sentences").forEach(sentence -> sentences.add(sentence.asText()));
+            if (explanation.path("events").isEmpty()) {
+                explanations.add(sentences);
+            }
+        }
+        return new StoredResults(verdict, json.path("interrupted").asBoolean(), findings, explanations);
+    }
+}
