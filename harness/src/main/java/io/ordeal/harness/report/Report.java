@@ -5,6 +5,7 @@ import static io.ordeal.harness.report.Html.row;
 import static io.ordeal.harness.report.Html.text;
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.harness.explain.Explanation;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
@@ -168,9 +169,15 @@ public final class Report {
 
     /** Returns what explanations that cite no operation say beyond their finding, such as why a node did not start again. */
     private String otherExplanations() {
+        List<String> findings = results.findings().stream()
+                .filter(finding -> finding.decides(Verdict.INVALID))
+                .flatMap(finding -> Explanation.of(finding.summary()).sentences().stream())
+                .toList();
         String sentences = results.explanations().stream()
-                .filter(explanation -> explanation.cited().isEmpty())
-                .flatMap(explanation -> explanation.sentences().stream().skip(1))
+                .filter(explanation ->
+                        explanation.cited().isEmpty() && explanation.sentences().size() > 1)
+                .flatMap(explanation -> explanation.sentences().stream())
+                .filter(sentence -> !findings.contains(sentence))
                 .distinct()
                 .map(sentence -> "<li>%s</li>\n".formatted(text(sentence)))
                 .collect(joining());

@@ -3,7 +3,9 @@ package io.ordeal.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.events.ClusterEvents;
+import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.RunResults;
+import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Disturbance;
@@ -63,6 +65,17 @@ class FaultIntervalsTest {
         nemesis(2, "kill minority", "n3 n6", true, Map.of("n3", GONE, "n6", GONE));
         nemesis(5, "start", "n3 n6", false, Map.of("n3", "answers after 9 ms", "n6", "ended at once: torn log"));
         assertThat(bars()).containsExactly("n3 killed from 2 to 5", "n6 killed, does not start again from 2 to 20");
+    }
+
+    @Test
+    void pageSaysWhyANodeDoesNotStart() {
+        nemesis(2, "kill n6", "n6", true, Map.of("n6", GONE));
+        nemesis(5, "start", "n6", false, Map.of("n6", "ended at once: <b>torn</b> log"));
+        var findings = List.of(new Finding("recovery", Verdict.INVALID, "no client was served"));
+        var results = new RunResults(history.history(), ClusterEvents.NONE, findings, Optional.empty());
+        assertThat(Report.html("h", "", results, false))
+                .containsPattern("</header>\\s*<ul class=\"explanation\">\\s*<li>n6 .*&lt;b&gt;torn&lt;/b&gt; log")
+                .doesNotContain("<b>torn");
     }
 
     @Test
