@@ -2,14 +2,17 @@ package io.ordeal.jvm;
 
 import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.cluster.NodeMonitor;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The nodes of a simulation as a cluster. */
@@ -57,9 +60,31 @@ final class ProgramCluster implements Cluster {
     }
 
     @Override
+    public Optional<NodeMonitor> monitor() {
+        return Optional.of((node, seen) -> {
+            Optional<NodeMonitor.EndedProcess> ended = nodes.ended(node);
+            timeline.execute(() -> seen.accept(ended));
+        });
+    }
+
+    @Override
     public void inject(Fault fault, Consumer<FaultEvidence> done) {
+        Set<String> hosts = faults.losingPower(fault);
+        if (!nodes.simulation().disk().isSyncing(hosts)) {
+            inject(fault, 0, done);
+            return;
+        }
+        long began = nodes.simulation().now();
+        Thread.startVirtualThread(() -> {
+            nodes.simulation().disk().awaitKillMoment(hosts);
+            long millis = Duration.ofNanos(nodes.simulation().now() - began).toMillis();
+            timeline.execute(() -> inject(fault, millis, done));
+        });
+    }
+
+    private void inject(Fault fault, long waitedMillis, Consumer<FaultEvidence> done) {
         FaultEvidence evidence = refusal(fault).map(FaultEvidence::failure).orElseGet(() -> faults.inject(fault));
-        timeline.execute(() -> done.accept(evidence.with(FaultEvidence.MILLIS, 0L)));
+        timeline.execute(() -> done.accept(evidence.with(FaultEvidence.MILLIS, waitedMillis)));
     }
 
     /** Leaves the nodes running, for the next run. */

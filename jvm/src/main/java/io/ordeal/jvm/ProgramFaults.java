@@ -52,6 +52,17 @@ final class ProgramFaults {
         simulation.disk().expect(mode.isPowerFailure(), mode == KillMode.STRICT_NAMES);
     }
 
+    /** Returns the hosts with a running process whose power a fault lets fail. */
+    Set<String> losingPower(Fault fault) {
+        var hosts = new TreeSet<String>();
+        if (fault instanceof Fault.Kill kill && kills.isPowerFailure()) {
+            kill.nodes().stream()
+                    .filter(node -> !nodes.process(node).isOver())
+                    .forEach(node -> hosts.add(node.value()));
+        }
+        return hosts;
+    }
+
     FaultEvidence inject(Fault fault) {
         return switch (fault) {
             case Fault.Partition partition -> partition(partition.grudge());
@@ -123,13 +134,18 @@ final class ProgramFaults {
         return new NodeEffect(node, true, "ends");
     }
 
+    /** A process that is still in its shutdown hooks is killed first, or its node would stay down. */
     private NodeEffect start(NodeName node) {
         ended.remove(node);
-        if (!nodes.process(node).isOver()) {
-            return new NodeEffect(node, false, "was running already");
+        SimulatedProcess process = nodes.process(node);
+        if (!process.isOver()) {
+            if (!process.isExiting()) {
+                return new NodeEffect(node, false, "was running already");
+            }
+            simulation.kill(process);
         }
         nodes.start(node);
-        return new NodeEffect(node, true, "answers after 0 ms").withStart(0);
+        return new NodeEffect(node, true, "started").withStart(0);
     }
 
     private NodeEffect pause(NodeName node) {
@@ -234,7 +250,7 @@ final class ProgramFaults {
                 facts.put(host, failures + " failures");
             }
         });
-        nodes.those(SimulatedProcess::isOver).stream()
+        nodes.those(process -> process.isOver() || process.isExiting()).stream()
                 .filter(node -> !ended.contains(node))
                 .forEach(this::start);
         return new FaultEvidence(!facts.isEmpty(), facts);

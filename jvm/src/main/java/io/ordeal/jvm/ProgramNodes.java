@@ -3,6 +3,7 @@ package io.ordeal.jvm;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.cluster.NodeMonitor.EndedProcess;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
@@ -24,6 +25,9 @@ public final class ProgramNodes {
 
     /** Time in which a node has to accept clients for the first time. */
     private static final Duration START_LIMIT = Duration.ofMinutes(1);
+
+    /** The exit code of a process after SIGKILL. */
+    private static final int KILLED = 137;
 
     private static final long POLL_NANOS = 10_000_000;
 
@@ -57,7 +61,7 @@ public final class ProgramNodes {
         if (nodes.processes.values().stream().allMatch(SimulatedProcess::isOver)
                 && !programs.firstEntry().getValue().ports().isEmpty()) {
             NodeName first = programs.firstKey();
-            throw nodes.notStarted(first, ended(nodes.process(first)) + " just after its start, like all nodes");
+            throw nodes.notStarted(first, howEnded(nodes.process(first)) + " just after its start, like all nodes");
         }
         return nodes;
     }
@@ -74,8 +78,9 @@ public final class ProgramNodes {
         for (int port : program(node).ports()) {
             while (!process(node).hasOpened(port)) {
                 if (process(node).isOver() || simulation.now() > latest) {
-                    String what =
-                            process(node).isOver() ? ended(process(node)) : "ran for " + START_LIMIT.toSeconds() + " s";
+                    String what = process(node).isOver()
+                            ? howEnded(process(node))
+                            : "ran for " + START_LIMIT.toSeconds() + " s";
                     throw notStarted(node, what + " without accepting clients on port " + port);
                 }
                 simulation.sleep(POLL_NANOS);
@@ -89,8 +94,21 @@ public final class ProgramNodes {
                 .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN))));
     }
 
-    private static String ended(SimulatedProcess process) {
+    private static String howEnded(SimulatedProcess process) {
         return "has ended" + (process.status() == 0 ? "" : " with status " + process.status());
+    }
+
+    /** Returns how the process of a node has ended; empty if it runs. Its output has {@code $data} for its folder, which differs in each run. */
+    Optional<EndedProcess> ended(NodeName node) {
+        SimulatedProcess process = process(node);
+        if (!process.isOver()) {
+            return Optional.empty();
+        }
+        String output = simulation
+                .output(node.value())
+                .replace(simulation.disk().of(node.value()).toString(), Program.DATA);
+        return Optional.of(new EndedProcess(
+                process.isExiting() ? process.status() : KILLED, output.lines().toList(), true));
     }
 
     private Program program(NodeName node) {

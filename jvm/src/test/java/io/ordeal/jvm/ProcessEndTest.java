@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
+import io.ordeal.nemesis.cluster.NodeMonitor.EndedProcess;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.DiskLoss;
 import io.ordeal.nemesis.fault.Fault;
@@ -19,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -46,7 +48,8 @@ class ProcessEndTest {
             switch (arguments[0]) {
                 case "exit" -> exitTwice();
                 case "halt" -> Halting.touch();
-                case "throw" -> throw new IllegalStateException("cannot open", new ArithmeticException("bad page"));
+                case "throw" -> throw new IllegalStateException("cannot open " + log);
+                case "stuck" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> System.exit(0)));
                 case "append" -> Files.writeString(log, "x", APPEND);
                 case "lock" -> syncLocked(log);
                 case "interrupt" -> syncInterrupted(log);
@@ -115,13 +118,13 @@ class ProcessEndTest {
 
         private @Nullable ProgramFaults faults;
 
-        private SimulatedProcess start(String what) throws InterruptedException {
+        private ProgramNodes start(String what) throws InterruptedException {
             Program program = Program.ofTest().main(Node.class, what, "$data").file("log", "given");
             ProgramNodes nodes = ProgramNodes.start(new TreeMap<>(Map.of(N1, program)));
             faults = new ProgramFaults(nodes);
             faults.setKills(KillMode.POWER_FAILURE);
             Thread.sleep(100);
-            return nodes.process(N1);
+            return nodes;
         }
 
         private NodeEffect inject(Fault fault) throws InterruptedException {
@@ -140,19 +143,25 @@ class ProcessEndTest {
         }
 
         void exitNeverReturnsAndLetsHooksEnd() throws Exception {
-            assertThat(start("exit").howEnded()).contains("exit code 3");
-            assertThat(output()).isEqualTo("hook has ended\n");
+            assertThat(start("exit").ended(N1)).contains(new EndedProcess(3, List.of("hook has ended"), true));
         }
 
         void haltNeverReturns() throws Exception {
-            assertThat(start("halt").howEnded()).contains("exit code 5");
-            assertThat(output()).isEmpty();
+            assertThat(start("halt").ended(N1)).contains(new EndedProcess(5, List.of(), true));
         }
 
         void exceptionInMainGivesStatusOne() throws Exception {
-            assertThat(start("throw").howEnded())
-                    .contains(
-                            "exit code 1, java.lang.IllegalStateException: cannot open, caused by java.lang.ArithmeticException: bad page");
+            EndedProcess ended = start("throw").ended(N1).orElseThrow();
+            assertThat(ended.exitCode()).isEqualTo(1);
+            assertThat(ended.output())
+                    .startsWith("Exception in thread \"main\" java.lang.IllegalStateException: cannot open $data/log");
+        }
+
+        void startEndsProcessThatIsStuckInItsHook() throws Exception {
+            start("stuck");
+            inject(new Fault.Terminate(NODE));
+            inject(new Fault.Start(NODE));
+            assertThat(output()).isEqualTo("goes on\ngoes on\n");
         }
 
         void killReleasesLockOfFileThatIsBeingSynced() throws Exception {
@@ -164,7 +173,7 @@ class ProcessEndTest {
         }
 
         void killDoesNotWaitForOutput() throws Exception {
-            SimulatedProcess process = start("print");
+            SimulatedProcess process = start("print").process(N1);
             inject(new Fault.Kill(NODE));
             assertThat(process.isOver()).isTrue();
         }

@@ -12,6 +12,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.jvm.machine.VirtualDisk.Failing;
 import io.ordeal.nemesis.fault.KillMode;
 import java.io.FileOutputStream;
@@ -178,6 +180,26 @@ class VirtualDiskTest {
                         assertThat(late).isDone();
                     }))
                     .containsOnly("{f=a}", "{f=ab}");
+        }
+
+        /** A store that syncs for a few milliseconds in every fifty is rarely hit at a fixed time. */
+        void powerFailsDuringSyncMostOfTheTime() throws Exception {
+            int hits = 0;
+            for (int i = 0; i < FEW; i++) {
+                var disk = new TestDisk(KillMode.POWER_FAILURE);
+                Path file = disk.durable("f", "");
+                SimulatedProcess store = ProgramSimulation.current().process("store");
+                ProgramSimulation.current().start(store, "writer", new FutureTask<>(() -> {
+                    while (true) {
+                        Thread.sleep(50);
+                        Files.writeString(file, "a", APPEND, DSYNC);
+                    }
+                }));
+                ProgramSimulation.current().disk().awaitKillMoment(Set.of("n1"));
+                ProgramSimulation.current().kill(store);
+                hits += disk.losePower().unsyncedBytes() > 0 ? 1 : 0;
+            }
+            assertThat(hits).isGreaterThan(FEW / 3);
         }
 
         private static void replace(TestDisk disk, boolean syncsFile, boolean syncsFolder) throws IOException {

@@ -27,7 +27,7 @@ final class DiskFile implements Inode {
     private final NavigableMap<Long, DirtyPage> pages = new TreeMap<>();
     private final List<Append> appends = new ArrayList<>();
     private final List<Resize> resizes = new ArrayList<>();
-    private final Journal journal;
+    private final MetadataJournal journal;
     private final BooleanSupplier comparesMaps;
 
     /** The length on the disk, while there are appends or resizes. */
@@ -37,7 +37,7 @@ final class DiskFile implements Inode {
     private long failures;
 
     /** A new length. It is in the journal, in order with the changes of names. */
-    private record Resize(DiskFile file, long time, long length) implements Journal.Change {
+    private record Resize(DiskFile file, long time, long length) implements MetadataJournal.Change {
 
         @Override
         public List<Inode> inodes() {
@@ -55,7 +55,7 @@ final class DiskFile implements Inode {
     }
 
     /** @param comparesMaps whether writes to mapped memory matter, which take time to find */
-    DiskFile(Journal journal, BooleanSupplier comparesMaps) {
+    DiskFile(MetadataJournal journal, BooleanSupplier comparesMaps) {
         this.journal = journal;
         this.comparesMaps = comparesMaps;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class HostDisk {
 
     private final Path root;
-    private final Journal journal = new Journal();
+    private final MetadataJournal journal = new MetadataJournal();
     private final Names names;
 
     /** The files that programs have opened, by the keys of their real inodes. */
@@ -76,10 +76,10 @@ public final class HostDisk {
     }
 
     /** Takes note that a program has opened a path. Returns nothing if it is neither a file nor a folder. */
-    public Optional<OpenFile> opened(Path path, Mode mode) throws IOException {
+    public Optional<FileDescription> opened(Path path, Mode mode) throws IOException {
         BasicFileAttributes attributes = attributes(path);
         if (attributes.isDirectory()) {
-            return Optional.of(new OpenFile(names.folder(path), mode, journal));
+            return Optional.of(new FileDescription(names.folder(path), mode, journal));
         }
         if (!attributes.isRegularFile()) {
             return Optional.empty();
@@ -88,7 +88,7 @@ public final class HostDisk {
         if (mode.writes()) {
             file.content().open(path);
         }
-        return Optional.of(new OpenFile(file, mode, journal));
+        return Optional.of(new FileDescription(file, mode, journal));
     }
 
     /** Makes a call that empties a file, and returns its result. */

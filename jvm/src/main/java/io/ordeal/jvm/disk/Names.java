@@ -19,7 +19,7 @@ final class Names {
 
     private final Folder root;
     private final Path attic;
-    private final Journal journal;
+    private final MetadataJournal journal;
     private final Consumer<Object> gone;
     private long linked;
 
@@ -27,7 +27,7 @@ final class Names {
      * @param attic a folder on the same file system, which keeps a link to each deleted file until its deletion is durable
      * @param gone gets the key of each file whose last name is gone for good
      */
-    Names(Path root, Path attic, Journal journal, Consumer<Object> gone) {
+    Names(Path root, Path attic, MetadataJournal journal, Consumer<Object> gone) {
         this.root = new Folder(root);
         this.attic = attic;
         this.journal = journal;
@@ -59,7 +59,7 @@ final class Names {
     }
 
     long delete(Path path, Call call) throws Throwable {
-        Optional<Journal.Change> deletion = prepareDeletion(path);
+        Optional<MetadataJournal.Change> deletion = prepareDeletion(path);
         long done = attempt(call, deletion);
         if (done != 0 && deletion.isPresent()) {
             forget(path);
@@ -70,7 +70,7 @@ final class Names {
 
     long rename(Path from, Path to, Call call) throws Throwable {
         Optional<Folder> moved = Files.isDirectory(from, NOFOLLOW_LINKS) ? Optional.of(folder(from)) : Optional.empty();
-        Optional<Journal.Change> replaced = prepareDeletion(to);
+        Optional<MetadataJournal.Change> replaced = prepareDeletion(to);
         long done = attempt(call, replaced);
         if (done != 0 && Files.exists(from, NOFOLLOW_LINKS)) {
             // Both were names of the same file, and nothing has changed.
@@ -88,7 +88,7 @@ final class Names {
         folder(path).detach();
     }
 
-    private static long attempt(Call call, Optional<Journal.Change> prepared) throws Throwable {
+    private static long attempt(Call call, Optional<MetadataJournal.Change> prepared) throws Throwable {
         long done = 0;
         try {
             done = call.run();
@@ -100,14 +100,14 @@ final class Names {
         }
     }
 
-    private static void discard(Optional<Journal.Change> prepared) throws IOException {
+    private static void discard(Optional<MetadataJournal.Change> prepared) throws IOException {
         if (prepared.isPresent()) {
             prepared.get().commit();
         }
     }
 
     /** Keeps what is needed to bring a name back; empty if there is no such name. */
-    private Optional<Journal.Change> prepareDeletion(Path path) throws IOException {
+    private Optional<MetadataJournal.Change> prepareDeletion(Path path) throws IOException {
         if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
             return Optional.of(new FolderDeletion(name(path), folder(path)));
         }
@@ -118,7 +118,7 @@ final class Names {
         return Optional.of(new FileDeletion(name(path), Files.createLink(link, path), gone));
     }
 
-    private record Creation(Name name, Journal journal) implements Journal.Change {
+    private record Creation(Name name, MetadataJournal journal) implements MetadataJournal.Change {
 
         @Override
         public List<Inode> inodes() {
@@ -146,7 +146,7 @@ final class Names {
         }
     }
 
-    private record FileDeletion(Name name, Path link, Consumer<Object> gone) implements Journal.Change {
+    private record FileDeletion(Name name, Path link, Consumer<Object> gone) implements MetadataJournal.Change {
 
         @Override
         public List<Inode> inodes() {
@@ -168,7 +168,7 @@ final class Names {
         }
     }
 
-    private record FolderDeletion(Name name, Folder folder) implements Journal.Change {
+    private record FolderDeletion(Name name, Folder folder) implements MetadataJournal.Change {
 
         @Override
         public List<Inode> inodes() {
@@ -187,8 +187,8 @@ final class Names {
      * @param moved what was renamed, if it is a folder
      * @param replaced the deletion of what had the new name
      */
-    private record Rename(Name from, Name to, Optional<Folder> moved, Optional<Journal.Change> replaced)
-            implements Journal.Change {
+    private record Rename(Name from, Name to, Optional<Folder> moved, Optional<MetadataJournal.Change> replaced)
+            implements MetadataJournal.Change {
 
         @Override
         public List<Inode> inodes() {

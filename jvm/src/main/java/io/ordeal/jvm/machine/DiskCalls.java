@@ -1,7 +1,7 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.disk.FileDescription;
 import io.ordeal.jvm.disk.HostDisk;
-import io.ordeal.jvm.disk.OpenFile;
 import io.ordeal.jvm.hook.Disks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ final class DiskCalls implements Disks {
     private record Place(String host, Path path) {}
 
     /** @param place where the file was when it was opened */
-    private record Descriptor(Place place, OpenFile file) {}
+    private record Descriptor(Place place, FileDescription file) {}
 
     private record Mapping(Descriptor descriptor, long position, long length) {}
 
@@ -180,7 +180,7 @@ final class DiskCalls implements Disks {
             return call.run();
         }
         tell(length == Long.MAX_VALUE ? "copies a file to" : "writes " + length + " bytes to", open.place);
-        disks.requireSpace(open.place.host);
+        disks.beforeWrite(open.place.host);
         long from = open.file.mode().appends() ? open.file.length() : position;
         long count = open.file.write(from, length, call);
         if (count > 0 && open.file.mode().synchronous()) {
@@ -197,7 +197,7 @@ final class DiskCalls implements Disks {
         Descriptor open = Objects.requireNonNull(descriptors.get(descriptor));
         tell("sets the length " + length + " of", open.place);
         if (length > open.file.length()) {
-            disks.requireSpace(open.place.host);
+            disks.beforeWrite(open.place.host);
         }
         long result = open.file.resize(length, call);
         if (open.file.mode().synchronous()) {
@@ -216,7 +216,7 @@ final class DiskCalls implements Disks {
 
     private void sync(Descriptor open, long from, long to) throws IOException {
         tell("syncs", open.place);
-        OpenFile.Sync sync = open.file.beginSync(from, to);
+        FileDescription.Sync sync = open.file.beginSync(from, to);
         if (!disks.awaitSync(open.place.host)) {
             sync.fail();
         } else if (sync.complete()) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedProcess implements Executor {
 
     private static final int COMMON_POOL = 3;
-
-    /** How many causes of an exception are followed; they may form a cycle. */
-    private static final int CAUSES = 20;
 
     private final String host;
     private final Properties properties = new Properties();
@@ -60,7 +56,6 @@ public final class SimulatedProcess implements Executor {
     private int threads;
 
     private int status;
-    private @Nullable String lastException;
     private boolean exiting;
     private boolean over;
     private boolean paused;
@@ -125,7 +120,8 @@ public final class SimulatedProcess implements Executor {
         exiting = true;
     }
 
-    boolean isExiting() {
+    /** Whether it has begun to end, other than by a kill. */
+    public boolean isExiting() {
         return exiting;
     }
 
@@ -143,13 +139,6 @@ public final class SimulatedProcess implements Executor {
     /** Returns the status with which it ends when its last thread does. */
     int statusOfMain() {
         return status;
-    }
-
-    /** Returns how it has ended, with the last exception that none of its threads caught; empty if it runs or was killed. */
-    public Optional<String> howEnded() {
-        return over && exiting
-                ? Optional.of("exit code " + status + (lastException == null ? "" : ", " + lastException))
-                : Optional.empty();
     }
 
     /** Whether it has ended. */
@@ -221,7 +210,6 @@ public final class SimulatedProcess implements Executor {
 
     /** Handles what a thread has thrown and not caught. */
     void uncaught(Thread thread, Throwable thrown) {
-        lastException = describe(thrown);
         Thread.UncaughtExceptionHandler own = thread.getUncaughtExceptionHandler();
         Thread.UncaughtExceptionHandler handler = own == null || own instanceof ThreadGroup ? uncaught : own;
         if (handler == null) {
@@ -230,17 +218,6 @@ public final class SimulatedProcess implements Executor {
         } else {
             handler.uncaughtException(thread, thrown);
         }
-    }
-
-    /** Returns the first line of an exception, and of its deepest cause. */
-    private static String describe(Throwable thrown) {
-        Throwable cause = thrown;
-        for (int depth = 0; depth < CAUSES && cause.getCause() != null; depth++) {
-            cause = cause.getCause();
-        }
-        String first = thrown.toString().lines().findFirst().orElse("");
-        String deepest = cause.toString().lines().findFirst().orElse("");
-        return first.contains(deepest) ? first : first + ", caused by " + deepest;
     }
 
     void begun(ProgramThread thread) {

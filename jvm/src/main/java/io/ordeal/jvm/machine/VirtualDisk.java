@@ -8,10 +8,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -20,6 +23,10 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class VirtualDisk {
 
     private static final int LONGEST_SYNC_NANOS = 8_000_000;
+
+    /** A host that has not synced for this long is not expected to do so soon. */
+    private static final long IDLE_NANOS = 1_000_000_000;
+
     private static final Failing WORKS = new Failing(false, false, 0);
 
     /** The folder for deleted files that may come back. No host has such a name. */
@@ -32,6 +39,9 @@ public final class VirtualDisk {
     private final Map<String, Failing> failing = new TreeMap<>();
     private final Map<String, Long> failures = new TreeMap<>();
     private final Map<String, String> unseen = new TreeMap<>();
+
+    private final Map<String, Long> lastSyncs = new TreeMap<>();
+    private final List<KillMoment> comingKills = new ArrayList<>();
 
     private boolean syncsTakeTime;
 
@@ -122,6 +132,20 @@ public final class VirtualDisk {
         return calls.hasWritten(host);
     }
 
+    /** Returns whether one of these hosts has synced lately. */
+    public boolean isSyncing(Set<String> hosts) {
+        return hosts.stream()
+                .anyMatch(host -> simulation.now() - lastSyncs.getOrDefault(host, -IDLE_NANOS) < IDLE_NANOS);
+    }
+
+    /** Lets the running thread wait for a moment at which a power failure of these hosts is likely to do harm. */
+    public void awaitKillMoment(Set<String> hosts) {
+        var moment = new KillMoment(simulation, hosts);
+        comingKills.add(moment);
+        moment.await();
+        comingKills.remove(moment);
+    }
+
     /** Lets the power of a host fail, whose process has ended. */
     public void losePower(String host, Losses losses) {
         unseen(() -> disk(host).losePower(simulation.random(), losses));
@@ -169,15 +193,19 @@ public final class VirtualDisk {
                 : Optional.empty();
     }
 
-    void requireSpace(String host) throws IOException {
+    /** @throws IOException if the disk is full */
+    void beforeWrite(String host) throws IOException {
         if (failing.getOrDefault(host, WORKS).full) {
             failures.merge(host, 1L, Long::sum);
             throw new IOException("No space left on device");
         }
+        comingKills.forEach(moment -> moment.written(host));
     }
 
     /** Lets the running thread wait for as long as a sync takes. Returns whether the disk has done it. */
     boolean awaitSync(String host) {
+        long called = simulation.now();
+        lastSyncs.put(host, called);
         if (syncsTakeTime) {
             simulation.sleep(simulation.random().nextInt(LONGEST_SYNC_NANOS));
         }
@@ -186,6 +214,7 @@ public final class VirtualDisk {
             failures.merge(host, 1L, Long::sum);
             simulation.sleep(how.syncNanos);
         }
+        List.copyOf(comingKills).forEach(moment -> moment.syncEnds(host, called));
         return !how.syncErrors;
     }
 }

@@ -5,16 +5,16 @@ import io.ordeal.jvm.hook.Disks.Mode;
 import java.io.IOException;
 
 /** A file or folder that a program has opened. */
-public final class OpenFile {
+public final class FileDescription {
 
     private final Inode inode;
     private final Mode mode;
-    private final Journal journal;
+    private final MetadataJournal journal;
 
     /** How many failed syncs of the file it knows of. As on Linux, each descriptor that was open reports a failure once. */
     private long reported;
 
-    OpenFile(Inode inode, Mode mode, Journal journal) {
+    FileDescription(Inode inode, Mode mode, MetadataJournal journal) {
         this.inode = inode;
         this.mode = mode;
         this.journal = journal;

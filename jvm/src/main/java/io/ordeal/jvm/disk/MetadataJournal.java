@@ -8,7 +8,7 @@ import java.util.List;
  * The changes of names and lengths that are not durable yet, oldest first. As on ext4, any sync commits all that came before it. With strict names, a sync commits
  * only the changes of its own folder or file, and what these depend on.
  */
-final class Journal {
+final class MetadataJournal {
 
     /** A journal that grows beyond this many changes commits the oldest by itself. */
     private static final int CAPACITY = 10_000;
