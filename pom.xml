@@ -380,10 +380,15 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- For the other executions that modules have. -->
+              <skip>true</skip>
+            </configuration>
             <executions>
               <execution>
                 <id>default</id>
                 <configuration>
+                  <skip>false</skip>
                   <includes>
                     <include>**/*Control.java</include>
                   </includes>

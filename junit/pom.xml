@@ -165,6 +165,17 @@
       <artifactId>ordeal-server</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- SmallStoresControl also runs the command line. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
