@@ -2,12 +2,10 @@
 # schedule a pipeline. Its Tests tab shows each combination of workload and faults.
 # Each job begins in an empty folder (GIT_STRATEGY: empty, GitLab Runner 17.3 or newer), also on a runner that keeps its folders: a suite of the
 # night before would stop that of the same name.
-stages:
-  - suite
-  - summary
-
-shard:
-  stage: suite
+# The file has no stages, since GitLab does not merge them with yours. Both jobs are in the default stage "test"; if your pipeline lists its stages,
+# that one has to be among them.
+ordeal-shard:
+  stage: test
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   image:
@@ -31,8 +29,9 @@ shard:
     paths:
       - store/suites/shard-$CI_NODE_INDEX
 
-summary:
-  stage: summary
+ordeal-summary:
+  stage: test
+  needs: [ordeal-shard]
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always

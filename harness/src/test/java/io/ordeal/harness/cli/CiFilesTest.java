@@ -146,4 +146,12 @@ class CiFilesTest {
                 e:
                 """)).hasToString("{a=[{b=1, c=[x, y]}, plain text], d=one # two, e=}");
     }
+
+    /** GitLab does not merge the stages of an included file with those of the pipeline. */
+    @Test
+    void jobsForGitLabUseADefaultStage() throws IOException {
+        assertThat(Files.readAllLines(FOLDER.resolve("gitlab-ci.yml")))
+                .filteredOn(line -> line.matches(" *stages?:.*"))
+                .containsOnly("  stage: test");
+    }
 }
