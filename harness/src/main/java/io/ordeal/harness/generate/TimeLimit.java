@@ -30,4 +30,9 @@ public record TimeLimit(Duration limit, OptionalLong deadline, Generator inner) 
     public Generator update(Context context, Event event) {
         return new TimeLimit(limit, deadline, inner.update(context, event));
     }
+
+    @Override
+    public Generator after(Event event) {
+        return new TimeLimit(limit, deadline, inner.after(event));
+    }
 }

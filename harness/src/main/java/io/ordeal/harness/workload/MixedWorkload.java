@@ -8,6 +8,8 @@ import io.ordeal.harness.generate.Context;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Phases;
+import io.ordeal.harness.generate.Reserve;
+import io.ordeal.harness.generate.TimeLimit;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
@@ -24,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Several workloads on one cluster at the same time. Each sees and judges only the operations on its own keys. */
 record MixedWorkload(List<Workload> parts) implements Workload {
+
+    /** Percentage of the clients that take no locks. Workloads reserve up to half of all clients for reads, and need some more to write. */
+    private static final int WITHOUT_LOCKS = 75;
+
+    private static final int CLIENTS_FOR_OWN_LOCKERS = 4;
 
     MixedWorkload {
         parts = List.copyOf(parts);
@@ -44,19 +51,42 @@ record MixedWorkload(List<Workload> parts) implements Workload {
         return "several workloads at the same time";
     }
 
+    /**
+     * Clients that take locks do nothing else. A lock may end with its connection, and the checker would not learn that an operation of another
+     * workload has broken that.
+     */
     @Override
     public Generator operations(TestPlan plan) {
-        return sideBySide(part -> part.operations(plan));
+        Function<Workload, Generator> operations = part -> part.operations(plan);
+        return locks().isEmpty() || plan.concurrency() < CLIENTS_FOR_OWN_LOCKERS
+                ? sideBySide(parts, operations)
+                : new Reserve(WITHOUT_LOCKS, sideBySide(others(), operations), sideBySide(locks(), operations));
     }
 
+    /** Locks come first, for the same reason. Where a node may stay away, they must leave time for the reads that show what is lost. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return Phases.of(
-                sideBySide(part -> ReadsFirst.of(part.recovery(plan)).reads()),
-                sideBySide(part -> ReadsFirst.of(part.recovery(plan)).rest()));
+        Generator reads =
+                sideBySide(others(), part -> ReadsFirst.of(part.recovery(plan)).reads());
+        Generator rest =
+                sideBySide(others(), part -> ReadsFirst.of(part.recovery(plan)).rest());
+        if (locks().isEmpty()) {
+            return Phases.of(reads, rest);
+        }
+        Generator locking = sideBySide(locks(), part -> part.recovery(plan));
+        Generator limited = new TimeLimit(plan.recoveryLimit().dividedBy(3), locking);
+        return Phases.of(plan.availability() ? locking : limited, reads, rest);
     }
 
-    private Generator sideBySide(Function<Workload, Generator> generator) {
+    private List<Workload> locks() {
+        return parts.stream().filter(MutexWorkload.class::isInstance).toList();
+    }
+
+    private List<Workload> others() {
+        return parts.stream().filter(part -> !(part instanceof MutexWorkload)).toList();
+    }
+
+    private static Generator sideBySide(List<Workload> parts, Function<Workload, Generator> generator) {
         return Any.of(parts.stream()
                 .<Generator>map(part -> new Own(part, generator.apply(part)))
                 .toList());

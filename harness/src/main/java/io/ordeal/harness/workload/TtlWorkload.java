@@ -128,11 +128,12 @@ public final class TtlWorkload extends NamedWorkload {
 
     @Override
     public HttpCalls calls(TestPlan plan) {
+        boolean hasDirectories = !EtcdApi.isV3(plan);
         return keyed((f, keyed) -> switch (f) {
             case "set" ->
                 put(
                         keyed,
-                        isDirectory(keyed.parts().getFirst())
+                        hasDirectories && isDirectory(keyed.parts().getFirst())
                                 ? "dir=true"
                                 : "value=" + keyed.parts().getFirst());
             case "refresh" -> put(keyed, "prevExist=true&refresh=true");
@@ -145,7 +146,7 @@ public final class TtlWorkload extends NamedWorkload {
         });
     }
 
-    /** Some elements are directories; none of the recovery, since a directory cannot be set again. */
+    /** In the API v2, some elements are directories; none of the recovery, since a directory cannot be set again. */
     private static boolean isDirectory(Object element) {
         return element instanceof Long number && number > 0 && number % 5 == 0;
     }

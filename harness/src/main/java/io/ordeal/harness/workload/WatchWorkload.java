@@ -77,6 +77,7 @@ public final class WatchWorkload extends NamedWorkload {
         return new Ops(
                 plan.keys(),
                 compacts,
+                compacts || plan.system().equals(TestPlan.DEFAULT_SYSTEM),
                 1,
                 Collections.nCopies(Math.min(plan.keys() * WATCHERS, ALL_WATCHERS), Watcher.NEW),
                 List.of());
@@ -123,10 +124,17 @@ public final class WatchWorkload extends NamedWorkload {
     }
 
     /**
+     * @param streams whether a stream that begins in the past goes on after its first change. One of etcd's API v2 does not
      * @param unwritten a value that no client has written yet
      * @param written keys with the indices of the latest acknowledged writes
      */
-    private record Ops(int keys, boolean compacts, long unwritten, List<Watcher> watchers, List<KeyedValue> written)
+    private record Ops(
+            int keys,
+            boolean compacts,
+            boolean streams,
+            long unwritten,
+            List<Watcher> watchers,
+            List<KeyedValue> written)
             implements Generator {
 
         @Override
@@ -149,11 +157,15 @@ public final class WatchWorkload extends NamedWorkload {
             if (!waits || (watcher.next() > 0 && events == 0)) {
                 String f = compacts && random.nextInt(DELETIONS) == 0 ? "delete" : "write";
                 return new KeyedValue(key, unwritten)
-                        .emit(context.now(), process, f, new Ops(keys, compacts, unwritten + 1, watchers, written));
+                        .emit(
+                                context.now(),
+                                process,
+                                f,
+                                new Ops(keys, compacts, streams, unwritten + 1, watchers, written));
             }
             Ops rest = with(number, new Watcher(watcher.next(), process));
             // Asks for one change by a long poll, or for several by a stream.
-            Object from = events == 1 ? (Object) watcher.next() : List.of(watcher.next(), events);
+            Object from = events == 1 || !streams ? (Object) watcher.next() : List.of(watcher.next(), events);
             return watcher.next() == 0
                     ? new KeyedValue(key, null).emit(context.now(), process, "read", rest)
                     : new KeyedValue(key, from).emit(context.now(), process, "watch", rest);
@@ -167,13 +179,14 @@ public final class WatchWorkload extends NamedWorkload {
         }
 
         private Ops with(int number, Watcher changed) {
-            return new Ops(keys, compacts, unwritten, Parts.with(watchers, number, changed), written);
+            return new Ops(keys, compacts, streams, unwritten, Parts.with(watchers, number, changed), written);
         }
 
         private Ops with(KeyedValue write) {
             return new Ops(
                     keys,
                     compacts,
+                    streams,
                     unwritten,
                     watchers,
                     Parts.latest(

@@ -9,13 +9,20 @@ txn:
   append: >-
     INSERT INTO ordeal_lists VALUES ($key, $value)
     ON DUPLICATE KEY UPDATE elements = CONCAT(elements, ',', VALUES(elements))
-queue:
-  setup: CREATE TABLE IF NOT EXISTS ordeal_queue (id bigint AUTO_INCREMENT PRIMARY KEY, name varchar(100), element bigint, taken boolean DEFAULT false, INDEX (name, taken, id))
-  enqueue: INSERT INTO ordeal_queue (name, element) VALUES ($key, $value)
+queue: # Each change locks the row of its queue first, so that positions are in the order of commits. Those of AUTO_INCREMENT are not.
+  setup:
+    - CREATE TABLE IF NOT EXISTS ordeal_queues (name varchar(100) PRIMARY KEY, last bigint)
+    - >-
+      CREATE TABLE IF NOT EXISTS ordeal_queue (id bigint AUTO_INCREMENT PRIMARY KEY, name varchar(100), element bigint,
+      taken boolean DEFAULT false, position bigint, INDEX (name, taken, position))
+  enqueue:
+    - &lock INSERT INTO ordeal_queues VALUES ($key, 0) ON DUPLICATE KEY UPDATE last = last + 1
+    - INSERT INTO ordeal_queue (name, element, position) SELECT name, $value, last FROM ordeal_queues WHERE name = $key
   dequeue:
-    - UPDATE ordeal_queue SET taken = true, id = LAST_INSERT_ID(id) WHERE name = $key AND NOT taken ORDER BY id LIMIT 1
+    - *lock
+    - UPDATE ordeal_queue SET taken = true, id = LAST_INSERT_ID(id) WHERE name = $key AND taken = false ORDER BY position, id LIMIT 1
     - SELECT element FROM ordeal_queue WHERE id = LAST_INSERT_ID()
-  read: SELECT element FROM ordeal_queue WHERE name = $key AND NOT taken ORDER BY id
+  read: SELECT element FROM ordeal_queue WHERE name = $key AND taken = false ORDER BY position, id
 set:
   setup: CREATE TABLE IF NOT EXISTS ordeal_sets (name varchar(100), element bigint, PRIMARY KEY (name, element))
   add: INSERT INTO ordeal_sets VALUES ($key, $value) ON DUPLICATE KEY UPDATE element = VALUES(element)

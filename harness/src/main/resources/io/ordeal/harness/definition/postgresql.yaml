@@ -9,13 +9,17 @@ txn:
   append: >-
     INSERT INTO ordeal_lists VALUES ($key, $value)
     ON CONFLICT (name) DO UPDATE SET elements = ordeal_lists.elements || ',' || excluded.elements
-queue:
-  setup: CREATE TABLE IF NOT EXISTS ordeal_queue (id bigserial PRIMARY KEY, name varchar(100), element bigint)
-  enqueue: INSERT INTO ordeal_queue (name, element) VALUES ($key, $value)
-  dequeue: >-
-    DELETE FROM ordeal_queue WHERE id = (SELECT id FROM ordeal_queue WHERE name = $key ORDER BY id LIMIT 1 FOR UPDATE)
-    RETURNING element
-  read: SELECT element FROM ordeal_queue WHERE name = $key ORDER BY id
+queue: # Each change locks the row of its queue first, so that positions are in the order of commits. Those of a sequence are not.
+  setup:
+    - CREATE TABLE IF NOT EXISTS ordeal_queues (name varchar(100) PRIMARY KEY, last bigint)
+    - CREATE TABLE IF NOT EXISTS ordeal_queue (id bigserial PRIMARY KEY, name varchar(100), element bigint, position bigint)
+  enqueue:
+    - &lock INSERT INTO ordeal_queues VALUES ($key, 0) ON CONFLICT (name) DO UPDATE SET last = ordeal_queues.last + 1
+    - INSERT INTO ordeal_queue (name, element, position) SELECT name, $value, last FROM ordeal_queues WHERE name = $key
+  dequeue:
+    - *lock
+    - DELETE FROM ordeal_queue WHERE id = (SELECT id FROM ordeal_queue WHERE name = $key ORDER BY position, id LIMIT 1) RETURNING element
+  read: SELECT element FROM ordeal_queue WHERE name = $key ORDER BY position, id
 set:
   setup: CREATE TABLE IF NOT EXISTS ordeal_sets (name varchar(100), element bigint, PRIMARY KEY (name, element))
   add: INSERT INTO ordeal_sets VALUES ($key, $value) ON CONFLICT (name, element) DO UPDATE SET element = excluded.element
@@ -26,9 +30,11 @@ counter:
     INSERT INTO ordeal_counters VALUES ($key, $value)
     ON CONFLICT (name) DO UPDATE SET value = ordeal_counters.value + excluded.value
   read: SELECT value FROM ordeal_counters WHERE name = $key
-ids:
-  setup: CREATE SEQUENCE IF NOT EXISTS ordeal_ids
-  generate: SELECT nextval('ordeal_ids')
+ids: # A commit waits for the disk only if it has written something. After a bare nextval, a crash can give out the same number again.
+  setup:
+    - CREATE SEQUENCE IF NOT EXISTS ordeal_ids
+    - CREATE TABLE IF NOT EXISTS ordeal_given_ids (id bigint)
+  generate: INSERT INTO ordeal_given_ids VALUES (nextval('ordeal_ids')) RETURNING id
 mutex: # Released when the connection ends.
   acquire: SELECT NULL WHERE pg_try_advisory_lock(hashtext($key))
   release: SELECT NULL WHERE pg_advisory_unlock(hashtext($key))

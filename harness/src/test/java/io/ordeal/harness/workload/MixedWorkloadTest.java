@@ -53,4 +53,18 @@ class MixedWorkloadTest {
         Finding found = AlteredCluster.finding(plan, new Alteration() {});
         assertThat(found).as(found.words()).isInstanceOf(Finding.Valid.class);
     }
+
+    @Test
+    void clientsThatTakeLocksDoNothingElse() {
+        Workload mixed = Workloads.named("counter,mutex");
+        Workload mutex = mixed.parts().getLast();
+        var processes = Simulated.perfect(8, new Limit(400, mixed.operations(PLAN))).stream()
+                .filter(Invocation.class::isInstance)
+                .map(Invocation.class::cast)
+                .collect(Collectors.partitioningBy(
+                        begun -> mutex.owns(begun.value()),
+                        Collectors.mapping(Invocation::process, Collectors.toSet())));
+        assertThat(processes.get(true)).containsExactlyInAnyOrder(6L, 7L);
+        assertThat(processes.get(false)).containsExactlyInAnyOrder(0L, 1L, 2L, 3L, 4L, 5L);
+    }
 }
