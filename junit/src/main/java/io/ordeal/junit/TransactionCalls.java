@@ -1,5 +1,6 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
@@ -39,6 +40,6 @@ record TransactionCalls<C>(Transactions.Perform<C> body, String suffix, Predicat
 
     @Override
     public boolean isRefusal(Exception thrown) {
-        return definite.test(thrown) || JdbcTransaction.isRolledBack(thrown);
+        return definite.test(thrown) || CertainFailures.ofDatabase(thrown);
     }
 }

@@ -31,7 +31,8 @@ public final class HttpClient implements Client {
     private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final int EXCERPT = 200;
 
-    private static final Pattern SERVER_ERROR = Pattern.compile("\\b(HTTP |Answered\\[status=)5\\d\\d\\b");
+    /** With 408 and 499, etcd's gateway tells that it has given up a request. */
+    private static final Pattern SERVER_ERROR = Pattern.compile("\\b(HTTP |Answered\\[status=)(5\\d\\d|408|499)\\b");
 
     private final NodeName node;
     private final Wire wire;

@@ -1,18 +1,13 @@
 package io.ordeal.harness.cluster;
 
-import static java.util.stream.Collectors.toCollection;
-
 import io.ordeal.harness.definition.ClientProgram;
 import io.ordeal.harness.definition.Database;
-import io.ordeal.harness.definition.Template;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.real.BlockingClients;
 import io.ordeal.harness.real.DatabaseCalls;
 import io.ordeal.harness.real.ProcessTracker;
 import io.ordeal.harness.real.ProgramClient;
-import io.ordeal.harness.workload.DescribedWorkloads;
-import io.ordeal.harness.workload.Workload;
 import io.ordeal.harness.workload.Workloads;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
@@ -27,17 +22,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -77,47 +69,29 @@ record ConnectedClients(
     /** Connects to a database, prepares it, and tries its statements. */
     OpenCluster open(Database database) {
         Driver driver = driver(plan, database);
-        BlockingClients.Opening<Connection> opening = node -> {
-            Connection connection =
-                    Objects.requireNonNull(driver.connect(database.url().fill(values(node)), new Properties()));
-            connection.setTransactionIsolation(database.isolation());
-            return connection;
-        };
-        Workload workload = Workloads.of(plan);
-        return connected(opening, new DatabaseCalls(database, workload), () -> {
-            long began = cluster.timeline().nanos();
-            for (Workload part : workload.parts()) {
-                prepare(database, part, opening);
-                for (NodeName node : cluster.nodes()) {
-                    try (Connection connection = opening.open(node)) {
-                        new StatementTrial(node, connection, new DatabaseCalls(database, part), cluster.timeline())
-                                .await(plan.system(), node, part, began);
-                    }
-                }
-            }
-        });
+        BlockingClients.Opening<Connection> opening = node -> isolated(
+                database, Objects.requireNonNull(driver.connect(database.url().fill(values(node)), new Properties())));
+        var calls = new DatabaseCalls(database, Workloads.of(plan));
+        return connected(opening, calls, new DatabaseSetup(plan.system(), cluster, opening, calls)::perform);
     }
 
-    /** Prepares a database through the first node that lets clients do so: replicas follow. */
-    private void prepare(Database database, Workload part, BlockingClients.Opening<Connection> opening)
-            throws Exception {
-        Set<String> statements = DescribedWorkloads.operations(part).stream()
-                .flatMap(operation -> database.setup(operation).stream())
-                .map(Template::prepared)
-                .collect(toCollection(LinkedHashSet::new));
-        var problems = new ArrayList<String>();
-        for (NodeName node : cluster.nodes()) {
-            try (Connection connection = opening.open(node);
-                    Statement statement = connection.createStatement()) {
-                for (String sql : statements) {
-                    statement.execute(sql);
-                }
-                return;
-            } catch (SQLException e) {
-                problems.add("%s answers %s".formatted(node, e.getMessage()));
+    /** Sets the isolation level of a new connection, or closes it. */
+    private static Connection isolated(Database database, Connection connection) throws SQLException {
+        try {
+            if (database.hasTransactions()) {
+                connection.setTransactionIsolation(database.isolation());
             }
+            return connection;
+        } catch (SQLException e) {
+            BlockingClients.closeQuietly(connection);
+            if (e.getSQLState() != null && e.getSQLState().startsWith("08")) {
+                throw e;
+            }
+            throw new SQLException(
+                    "the database refuses the isolation level (%s); name one that it has, such as isolation: repeatable-read, or add transactions: false"
+                            .formatted(e.getMessage()),
+                    e);
         }
-        throw new ClusterException("%s: setup: %s".formatted(plan.system(), String.join("; ", problems)));
     }
 
     /**

@@ -44,7 +44,7 @@ record LeaderSeekingCluster(HttpCluster inner, List<AnswerPattern> notLeader)
         private void ask(Call call, Consumer<Reply> done, int others) {
             wire.send(call, reply -> {
                 boolean elsewhere = reply instanceof Reply.Refused
-                        || (reply instanceof Reply.Answered answer && AnswerPattern.any(notLeader, answer));
+                        || (reply instanceof Reply.Answered answer && AnswerPattern.sendsToLeader(notLeader, answer));
                 if (elsewhere && others > 0) {
                     moveOn();
                     ask(call, done, others - 1);

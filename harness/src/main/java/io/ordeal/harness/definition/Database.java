@@ -10,27 +10,41 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * SQL statements for operations, each of which is a transaction.
+ * SQL statements for operations, each of which is a transaction if the database has them.
  *
  * @param url of JDBC
  * @param drivers paths of jars, relative to the file
- * @param isolation a constant of {@link Connection}
+ * @param isolation a constant of {@link Connection}; {@code TRANSACTION_NONE} if the database has no transactions
  * @param statements by the fields of operations, such as {@code read} and {@code queue.enqueue}, and those that prepare the database by {@code setup}
  *     and {@code queue.setup}
+ * @param usual the fields of the statements that the file does not have, and that are as usual for its database
  */
-public record Database(Template url, List<String> drivers, int isolation, SortedMap<String, List<Template>> statements)
+public record Database(
+        Template url,
+        List<String> drivers,
+        int isolation,
+        SortedMap<String, List<Template>> statements,
+        List<String> usual)
         implements StoreAccess {
 
     /** Fields that only databases have. */
-    static final List<String> ONLY = List.of("jdbc", "driver", "isolation", "setup");
+    static final List<String> ONLY = List.of("jdbc", "driver", "isolation", "transactions", "setup");
 
     private static final String SETUP = "setup";
+
+    /** By the start of an address, the name of the resource with the usual statements. */
+    private static final SortedMap<String, String> DIALECTS =
+            new TreeMap<>(Map.of("jdbc:postgresql:", "postgresql", "jdbc:mysql:", "mysql", "jdbc:mariadb:", "mysql"));
+
+    /** The kinds of data whose usual statements are right only in a transaction. */
+    private static final List<String> ATOMIC = List.of("queue", "log", "bank");
 
     /** What the file does not say is as usual for its database. */
     static Database parse(YamlFields fields, List<String> ofNode) {
@@ -40,15 +54,30 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
                 "the jar of the database's JDBC driver, beside this file, such as driver: postgresql-42.7.15.jar");
         var statements = new TreeMap<String, List<Template>>();
         add(fields, statements);
-        usual(url.text()).ifPresent(usual -> add(usual, statements));
+        List<String> own = List.copyOf(statements.keySet());
+        usualStatements(url.text()).ifPresent(usual -> add(usual, statements));
         return new Database(
                 Template.parse(url, ofNode),
                 drivers.texts(),
-                fields.find("isolation").map(Database::isolation).orElse(Connection.TRANSACTION_SERIALIZABLE),
-                statements);
+                isolation(fields),
+                statements,
+                statements.keySet().stream()
+                        .filter(field -> !own.contains(field))
+                        .toList());
     }
 
-    private static int isolation(YamlValue value) {
+    private static int isolation(YamlFields fields) {
+        Optional<YamlValue> level = fields.find("isolation");
+        if (fields.flag("transactions", "does a rollback undo what statements have changed?", true)) {
+            return level.map(Database::level).orElse(Connection.TRANSACTION_SERIALIZABLE);
+        }
+        if (level.isPresent()) {
+            throw level.get().problem("a database without transactions has none; remove this, or transactions: false");
+        }
+        return Connection.TRANSACTION_NONE;
+    }
+
+    private static int level(YamlValue value) {
         return switch (value.text().replace('-', ' ').toLowerCase(Locale.ROOT)) {
             case "read uncommitted" -> Connection.TRANSACTION_READ_UNCOMMITTED;
             case "read committed" -> Connection.TRANSACTION_READ_COMMITTED;
@@ -60,16 +89,22 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
         };
     }
 
+    /** Returns the databases whose statements are known. */
+    public static List<String> dialects() {
+        return DIALECTS.values().stream().distinct().toList();
+    }
+
     /** Returns the statements that a database has if the file does not say otherwise. */
-    private static Optional<YamlFields> usual(String url) {
-        String file = url.startsWith("jdbc:postgresql:")
-                ? "postgresql.yaml"
-                : url.startsWith("jdbc:mysql:") || url.startsWith("jdbc:mariadb:") ? "mysql.yaml" : "";
-        if (file.isEmpty()) {
-            return Optional.empty();
-        }
+    private static Optional<YamlFields> usualStatements(String url) {
+        return DIALECTS.entrySet().stream()
+                .filter(dialect -> url.startsWith(dialect.getKey()))
+                .findFirst()
+                .map(dialect -> resource(dialect.getValue() + ".yaml"));
+    }
+
+    private static YamlFields resource(String file) {
         try (InputStream text = Objects.requireNonNull(Database.class.getResourceAsStream(file), file)) {
-            return Optional.of(YamlFields.parse(new String(text.readAllBytes(), StandardCharsets.UTF_8)));
+            return YamlFields.parse(new String(text.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -111,8 +146,29 @@ public record Database(Template url, List<String> drivers, int isolation, Sorted
         return statements.getOrDefault(setup(operation.data()), List.of());
     }
 
+    /** Returns whether the file lets a rollback undo changes. */
+    public boolean hasTransactions() {
+        return isolation != Connection.TRANSACTION_NONE;
+    }
+
+    /** Returns whether an operation has usual statements that are right only in a transaction. */
+    public boolean needsTransactions(StoreOperation operation) {
+        return ATOMIC.contains(operation.data()) && !operation.reads() && usual.contains(operation.field());
+    }
+
+    /** Returns whether an operation takes or releases one of the usual advisory locks, which most databases keep for each server. */
+    public boolean locksOneServer(StoreOperation operation) {
+        return operation.data().equals("mutex") && usual.contains(operation.field());
+    }
+
     @Override
     public Optional<String> lack(StoreOperation operation) {
+        if (!hasTransactions() && operation.data().equals(StoreOperation.TRANSACTIONS)) {
+            return Optional.of("remove transactions: false if the database has them");
+        }
+        if (!hasTransactions() && needsTransactions(operation)) {
+            return Optional.of("the usual statements need transactions, so add your own" + operation.place());
+        }
         return Optional.of(
                         "add an SQL statement with $" + String.join(", $", operation.arguments()) + operation.place())
                 .filter(_ -> !statements.containsKey(operation.field()));

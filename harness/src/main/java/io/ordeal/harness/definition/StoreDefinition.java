@@ -58,7 +58,7 @@ public record StoreDefinition(
                             "write",
                             "cas"),
                     StoreOperation.sections().stream(),
-                    Stream.of("api", "client", "jdbc", "driver", "isolation", "setup"))
+                    Stream.of("api", "client", "jdbc", "driver", "isolation", "transactions", "setup"))
             .flatMap(each -> each)
             .toList();
 

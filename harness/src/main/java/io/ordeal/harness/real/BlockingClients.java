@@ -1,5 +1,6 @@
 package io.ordeal.harness.real;
 
+import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.End;
 import io.ordeal.harness.client.Client.State;
@@ -10,6 +11,7 @@ import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
 import io.ordeal.nemesis.topology.NodeName;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -41,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
 
-    private static final int LAST_CALL_SECONDS = 30;
+    /** How long a call that was given up may go on. After that, its client is closed under it. */
+    private static final Duration LAST_CALL = Duration.ofSeconds(30);
 
     /** A connection that takes longer than this is tried again. */
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -53,6 +56,7 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
     private final Calls<C> calls;
     private final Timeline timeline;
     private final Duration patience;
+    private final Duration lastCall;
 
     /** Nodes without a process. */
     private final Set<NodeName> down = ConcurrentHashMap.newKeySet();
@@ -113,6 +117,17 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
      *     begun has certainly had no effect
      */
     public BlockingClients(Opening<C> opening, Routing routing, Calls<C> calls, Timeline timeline, Duration patience) {
+        this(opening, routing, calls, timeline, patience, LAST_CALL);
+    }
+
+    BlockingClients(
+            Opening<C> opening,
+            Routing routing,
+            Calls<C> calls,
+            Timeline timeline,
+            Duration patience,
+            Duration lastCall) {
+        this.lastCall = lastCall;
         this.opening = opening;
         this.routing = routing;
         this.calls = calls;
@@ -307,6 +322,7 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
         private final long since = System.nanoTime();
         private final ExecutorService thread = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("ordeal-client").factory());
+        private final AtomicBoolean isClosed = new AtomicBoolean();
         private volatile @Nullable Opened<C> opened;
 
         ClientThread(NodeName node) {
@@ -333,6 +349,10 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
                     NodeName server = routing.server(node);
                     open = new Opened<>(server, Objects.requireNonNull(opening.open(server)));
                     opened = open;
+                    if (thread.isShutdown()) {
+                        closeClient();
+                        return Optional.of("the client was closed while it connected");
+                    }
                 } catch (Exception e) {
                     if (!areFirstOpen || firstFailure.get() == null) {
                         firstFailure.set(e);
@@ -366,24 +386,47 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
                 return new End(result, State.CONNECTED, Optional.of(responder));
             } catch (Exception e) {
                 firstFailure.compareAndSet(null, e);
-                return calls.reads(op) || calls.isRefusal(e)
+                return calls.reads(op) || (calls.isRefusal(e) && !CertainFailures.followsSilentRetry(e))
                         ? refused(op, "" + e)
                         : new End(Result.info(op.value(), "" + e), State.BROKEN, Optional.empty());
             }
         }
 
-        /** Interrupts what the thread does, and closes the client after it. */
+        /**
+         * Interrupts what the thread does, and closes the client after it: a client from a pool must not be handed on in the middle of a call. An
+         * interrupt does not end a read from a socket, so the client is closed in the end all the same. It might hold a lock for ever.
+         */
         void close() {
             thread.shutdownNow();
             Thread.startVirtualThread(() -> {
                 try {
-                    if (thread.awaitTermination(LAST_CALL_SECONDS, TimeUnit.SECONDS)) {
-                        Optional.ofNullable(opened).map(Opened::client).ifPresent(BlockingClients::closeQuietly);
+                    if (!thread.awaitTermination(lastCall.toNanos(), TimeUnit.NANOSECONDS)) {
+                        abort();
                     }
+                    closeClient();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             });
+        }
+
+        /** To close a JDBC connection, some drivers wait for its call, and some commit. */
+        private void abort() {
+            Opened<C> open = opened;
+            if (open != null && open.client() instanceof java.sql.Connection connection) {
+                try {
+                    connection.abort(Runnable::run);
+                } catch (SQLException e) {
+                    // It is closed next.
+                }
+            }
+        }
+
+        private void closeClient() {
+            Opened<C> open = opened;
+            if (open != null && !isClosed.getAndSet(true)) {
+                closeQuietly(open.client());
+            }
         }
     }
 }

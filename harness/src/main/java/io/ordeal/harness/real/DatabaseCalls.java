@@ -1,5 +1,6 @@
 package io.ordeal.harness.real;
 
+import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.definition.Database;
 import io.ordeal.harness.definition.StoreOperation;
@@ -10,6 +11,7 @@ import io.ordeal.harness.workload.DescribedWorkloads;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.op.TransactionStep;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,25 +19,39 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
-/** Performs operations by the SQL statements that a user has described, each operation in a transaction of its own. */
-public record DatabaseCalls(Database database, Workload workload) implements BlockingClients.Calls<Connection> {
+/**
+ * Performs operations by the SQL statements that a user has described, each operation in a transaction of its own. Where a rollback does not undo
+ * statements, an error leaves the outcome unknown.
+ */
+public final class DatabaseCalls implements BlockingClients.Calls<Connection> {
 
-    /** An operation was not committed, and never will be. */
+    private final Database database;
+    private final Workload workload;
+
+    /** The operations whose changes were seen to stay after a rollback. */
+    private final Set<StoreOperation> irreversible = new CopyOnWriteArraySet<>();
+
+    /** An operation has ended before its commit. */
     private static final class NotCommitted extends Exception {
 
         private static final long serialVersionUID = 1;
 
-        NotCommitted(String why) {
+        /** Whether a statement may have changed something. */
+        private final boolean afterChange;
+
+        NotCommitted(String why, boolean afterChange) {
             super(why);
+            this.afterChange = afterChange;
         }
 
         NotCommitted(SQLException cause) {
             super(cause.getMessage(), cause);
+            this.afterChange = true;
         }
 
         /** Returns what a history says of the operation. */
@@ -46,17 +62,85 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
         }
     }
 
+    public DatabaseCalls(Database database, Workload workload) {
+        this.database = database;
+        this.workload = workload;
+    }
+
+    public Database database() {
+        return database;
+    }
+
+    public Workload workload() {
+        return workload;
+    }
+
+    /** From now on, an error of this operation leaves its outcome unknown, since a rollback does not undo it. */
+    public void distrustRollback(StoreOperation operation) {
+        irreversible.add(operation);
+    }
+
     @Override
     public Result perform(Connection connection, Op op) throws Exception {
-        Callable<Supplier<Result>> statements = () -> {
-            try {
-                Result result = op.f().equals(ListAppend.F) ? steps(connection, op) : one(connection, op);
-                return () -> result;
-            } catch (SQLException e) {
-                throw new NotCommitted(e);
+        StoreOperation operation = DescribedWorkloads.operation(workload, op);
+        if (!database.hasTransactions() || irreversible.contains(operation)) {
+            return withoutRollback(connection, op);
+        }
+        return JdbcTransaction.perform(
+                connection,
+                op,
+                () -> {
+                    Result result = statements(connection, op);
+                    return () -> result;
+                },
+                this::isRefusal);
+    }
+
+    private Result withoutRollback(Connection connection, Op op) throws IOException {
+        try {
+            if (database.hasTransactions()) {
+                connection.setAutoCommit(false);
             }
-        };
-        return JdbcTransaction.perform(connection, op, statements, this::isRefusal);
+            Result result = statementsOrRefusal(connection, op);
+            if (database.hasTransactions()) {
+                connection.commit();
+            }
+            return result;
+        } catch (NotCommitted | SQLException e) {
+            // Without the cause, whose state could pass for a certain failure.
+            throw new IOException(e.getMessage());
+        }
+    }
+
+    private Result statementsOrRefusal(Connection connection, Op op) throws NotCommitted {
+        try {
+            return statements(connection, op);
+        } catch (NotCommitted e) {
+            if (e.afterChange) {
+                throw e;
+            }
+            return Result.fail(op.value(), "" + e);
+        }
+    }
+
+    /** Performs the statements of an operation, and asks for a rollback in place of the commit. Returns what they have found. */
+    public Result performAndRollBack(Connection connection, Op op) throws SQLException {
+        connection.setAutoCommit(false);
+        try {
+            return statements(connection, op);
+        } catch (NotCommitted e) {
+            return Result.fail(op.value(), "" + e);
+        } finally {
+            connection.rollback();
+        }
+    }
+
+    private Result statements(Connection connection, Op op) throws NotCommitted {
+        try {
+            return op.f().equals(ListAppend.F) ? steps(connection, op) : one(connection, op);
+        } catch (SQLException e) {
+            throw new NotCommitted(e);
+        }
     }
 
     private Result one(Connection connection, Op op) throws SQLException, NotCommitted {
@@ -85,7 +169,8 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
                 ? keyed.value()
                 : operation
                         .found(keyed.key(), rows)
-                        .orElseThrow(() -> new NotCommitted("not what %s finds: %s".formatted(operation.field(), rows)))
+                        .orElseThrow(() ->
+                                new NotCommitted("not what %s finds: %s".formatted(operation.field(), rows), true))
                         .value();
     }
 
@@ -94,6 +179,7 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
             Connection connection, StoreOperation operation, SortedMap<String, Object> values)
             throws SQLException, NotCommitted {
         List<List<@Nullable Object>> rows = List.of();
+        boolean isFirst = true;
         for (Template sql : database.of(operation)) {
             try (PreparedStatement statement = connection.prepareStatement(sql.prepared())) {
                 int parameter = 1;
@@ -106,8 +192,9 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
                     if (operation.answer().mayBeAbsent()) {
                         return List.of();
                     }
-                    throw new NotCommitted("no row is found or changed by " + sql.text());
+                    throw new NotCommitted("no row is found or changed by " + sql.text(), !isFirst);
                 }
+                isFirst = false;
             }
         }
         return rows;
@@ -136,6 +223,6 @@ public record DatabaseCalls(Database database, Workload workload) implements Blo
     /** What was not committed has certainly had no effect. A commit without an answer may have one. */
     @Override
     public boolean isRefusal(Exception thrown) {
-        return thrown instanceof NotCommitted || JdbcTransaction.isRolledBack(thrown);
+        return thrown instanceof NotCommitted || CertainFailures.ofDatabase(thrown);
     }
 }

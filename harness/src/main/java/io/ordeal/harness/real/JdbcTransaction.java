@@ -4,28 +4,14 @@ import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Operations that are transactions of a JDBC connection. */
 public final class JdbcTransaction {
 
-    /** Serialization failure and deadlock, after which a database has rolled the transaction back. */
-    private static final Set<String> ROLLED_BACK = Set.of("40001", "40P01");
-
     private JdbcTransaction() {}
-
-    /** Returns whether an exception says that the transaction has certainly had no effect. */
-    public static boolean isRolledBack(Exception thrown) {
-        return Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof SQLException refused
-                        && refused.getSQLState() != null
-                        && ROLLED_BACK.contains(refused.getSQLState()));
-    }
 
     /**
      * Performs an operation and commits it, or rolls it back after a definite refusal.

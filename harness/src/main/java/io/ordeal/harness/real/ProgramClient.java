@@ -1,26 +1,27 @@
 package io.ordeal.harness.real;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.Result;
-import io.ordeal.harness.definition.StoreOperation;
-import io.ordeal.harness.definition.StoreOperation.Answer;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.workload.DescribedWorkloads;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.Workload;
-import io.ordeal.histories.op.Plain;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A client that is a program of any language. Once it is connected to its node, it prints a line. Then it reads operations as lines of JSON, such as {@code {"f":"write","key":"r1","value":5}}, and answers each
@@ -33,7 +34,10 @@ public final class ProgramClient implements AutoCloseable {
 
     private final Process process;
     private final BufferedWriter operations;
-    private final BufferedReader answers;
+    /** The lines of the program, and then an empty one. A thread reads them, since an interrupt does not end a read from a process. */
+    private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(1);
+
+    private final Thread reader;
     /** What the program has written to its error output last, which tells why it has ended. */
     private volatile String complaint = "it has written nothing to its error output";
 
@@ -47,15 +51,43 @@ public final class ProgramClient implements AutoCloseable {
     public ProgramClient(Path folder, List<String> command) throws IOException {
         this.process = new ProcessBuilder(command).directory(folder.toFile()).start();
         this.operations = process.outputWriter(StandardCharsets.UTF_8);
-        this.answers = process.inputReader(StandardCharsets.UTF_8);
+        this.reader = Thread.ofPlatform().daemon().unstarted(this::read);
+        reader.start();
         Thread.ofPlatform().daemon().start(this::listen);
-        if (answers.readLine() == null) {
-            throw ended();
+        nextLine();
+    }
+
+    private void read() {
+        try {
+            try (BufferedReader answers = process.inputReader(StandardCharsets.UTF_8)) {
+                for (String line = answers.readLine(); line != null; line = answers.readLine()) {
+                    lines.put(Optional.of(line));
+                }
+            } catch (IOException e) {
+                // This is the end of the program, too.
+            }
+            lines.put(Optional.empty());
+        } catch (InterruptedException e) {
+            // The client was closed.
         }
     }
 
-    private IOException ended() {
-        return new IOException("the client has ended: " + complaint);
+    /** Waits for a line. Without one, the client is closed. */
+    private String nextLine() throws IOException {
+        try {
+            Optional<String> line = lines.take();
+            if (line.isPresent()) {
+                return line.get();
+            }
+            lines.add(line);
+            var ended = new IOException("the client has ended: " + complaint);
+            close();
+            throw ended;
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the client has not answered in time");
+        }
     }
 
     private void listen() {
@@ -68,8 +100,8 @@ public final class ProgramClient implements AutoCloseable {
         }
     }
 
-    /** @param findsNothing whether the operation completes with its own value, whatever the program says */
-    private Result perform(Op op, boolean findsNothing) throws IOException {
+    /** Sends an operation, and returns the line that answers it. */
+    private String ask(Op op) throws IOException {
         boolean hasKey = !op.f().equals(ListAppend.F);
         var keyed = hasKey ? KeyedValue.of(op.value()) : new KeyedValue("", op.value());
         var request = new LinkedHashMap<String, @Nullable Object>();
@@ -80,41 +112,41 @@ public final class ProgramClient implements AutoCloseable {
         request.put("value", keyed.value());
         operations.write(JSON.writeValueAsString(request) + "\n");
         operations.flush();
-        String line = answers.readLine();
-        if (line == null) {
-            throw ended();
-        }
-        JsonNode answer = JSON.readTree(line);
-        if (answer.has("ok") && findsNothing) {
-            return Result.ok(op.value());
-        }
-        if (answer.has("ok")) {
-            Object result = Plain.of(JSON.convertValue(answer.get("ok"), Object.class));
-            return Result.ok(hasKey ? keyed.with(result).pair() : result);
-        }
-        if (answer.has("fail")) {
-            return Result.fail(op.value(), answer.get("fail").asText());
-        }
-        if (answer.has("info")) {
-            return Result.info(op.value(), answer.get("info").asText());
-        }
-        throw new IOException("not an answer with ok, fail or info: " + line);
+        return nextLine();
     }
 
+    /** Also kills what the program has started, as a script may start the real client. */
     @Override
     public void close() {
+        List<ProcessHandle> started = process.descendants().toList();
         process.destroyForcibly();
+        started.forEach(ProcessHandle::destroyForcibly);
+        reader.interrupt();
     }
 
     /** The operations of any workload. */
-    public record Calls(Workload workload) implements BlockingClients.Calls<ProgramClient> {
+    public static final class Calls implements BlockingClients.Calls<ProgramClient> {
 
         private static final Set<String> READS = Set.of("read", "poll");
 
+        private final Workload workload;
+        private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+        public Calls(Workload workload) {
+            this.workload = workload;
+        }
+
         @Override
         public Result perform(ProgramClient client, Op op) throws IOException {
-            Optional<Answer> answer = DescribedWorkloads.find(workload, op).map(StoreOperation::answer);
-            return client.perform(op, answer.equals(Optional.of(Answer.NONE)));
+            try {
+                return new ProgramAnswer(op, DescribedWorkloads.find(workload, op), client.ask(op)).result();
+            } catch (ProgramAnswer.Unclear e) {
+                if (!hasWarned.getAndSet(true)) {
+                    LoggerFactory.getLogger(ProgramClient.class)
+                            .warn("The client program: {}. Such answers leave the outcome unknown.", e.getMessage());
+                }
+                throw e;
+            }
         }
 
         @Override

@@ -40,7 +40,7 @@ record AccountCalls(KeyedValue keyed, Map<?, ?> parameters) {
 
     private Send change(EtcdCall call) {
         return afterRead(call.then(
-                answer -> answer.isBelow(500) ? keyed.ok((long) answer.status()) : answer.failure(keyed.pair())));
+                answer -> answer.isDecided() ? keyed.ok((long) answer.status()) : answer.failure(keyed.pair())));
     }
 
     private Send twice(EtcdCall call, Function<EtcdAnswer, Object> result) {

@@ -1,6 +1,7 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.definition.ClientProgram;
+import io.ordeal.harness.definition.Database;
 import io.ordeal.harness.definition.EtcdApi;
 import io.ordeal.harness.definition.StoreAccess;
 import io.ordeal.harness.definition.StoreDefinition;
@@ -30,13 +31,19 @@ public final class DescribedWorkloads {
 
     private DescribedWorkloads() {}
 
-    /** Returns a workload for each kind of data that a store has. Of a client program, only keys are known. */
-    static List<Workload> all(StoreAccess access) {
+    /**
+     * Returns a workload for each kind of data that a store has. Of a client program, only keys are known. The usual locks of a database count only
+     * if it has one node.
+     */
+    static List<Workload> all(StoreAccess access, int nodes) {
         return WEAKEST.stream()
                 .limit(access instanceof ClientProgram ? 1 : WEAKEST.size())
                 .map(name -> fitted(access, Workloads.named(name)))
                 .filter(part -> operations(part).stream()
                         .allMatch(each -> access.lack(each).isEmpty()))
+                .filter(part -> nodes == 1
+                        || !(access instanceof Database database)
+                        || operations(part).stream().noneMatch(database::locksOneServer))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.client.StoredValue;
@@ -23,15 +24,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a reply to a call of etcd's API says. One that is not understood leaves the outcome unknown, and is never a success.
  *
+ * @param target the path of the call; empty for one that concerns keys
  * @param body a missing node if there is no answer, or it is not an object in JSON
  */
-record EtcdAnswer(Reply reply, JsonNode body) {
+record EtcdAnswer(String target, Reply reply, JsonNode body) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,18}");
 
     static EtcdAnswer of(Reply reply) {
-        return new EtcdAnswer(reply, parse(reply instanceof Answered answer ? answer.body() : ""));
+        return of("", reply);
+    }
+
+    static EtcdAnswer of(String target, Reply reply) {
+        return new EtcdAnswer(target, reply, parse(reply instanceof Answered answer ? answer.body() : ""));
     }
 
     /** Returns a missing node for a text that is not an object in JSON. */
@@ -81,7 +87,12 @@ record EtcdAnswer(Reply reply, JsonNode body) {
 
     /** Returns whether the call has no effect, now or later, for whatever reason. */
     boolean isRefused() {
-        return reply instanceof Refused || status() / 100 == 4;
+        return reply instanceof Refused || CertainFailures.ofEtcd(target, status(), body);
+    }
+
+    /** Returns whether the node has either performed the call or refused it for certain. */
+    boolean isDecided() {
+        return status() > 0 && (isBelow(300) || isRefused());
     }
 
     /** Returns the key as the API describes it: value, modifiedIndex, nodes. */

@@ -65,7 +65,7 @@ record EtcdCall(Call call) {
 
     /** Sends it, and decides by the answer what follows. */
     Send then(Function<EtcdAnswer, Step> next) {
-        return new Send(call, reply -> next.apply(EtcdAnswer.of(reply)));
+        return new Send(call, reply -> next.apply(EtcdAnswer.of(call.target(), reply)));
     }
 
     /** Sends it as the whole of an operation that {@linkplain EtcdAnswer#read only reads}. */

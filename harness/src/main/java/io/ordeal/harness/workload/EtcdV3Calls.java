@@ -131,17 +131,12 @@ public final class EtcdV3Calls {
     static Send request(String path, String body, Function<Reply, Step> other, Function<JsonNode, Step> next) {
         return new Send(new Call("POST", PATH + path, body).json(), reply -> {
             var answer = EtcdAnswer.of(reply);
-            return answer.status() == 200 && answer.body().isObject()
-                    ? next.apply(answer.body())
-                    : other.apply(withoutDoubt(reply));
+            // A stream can end with an error after the status 200.
+            boolean succeeded = answer.status() == 200
+                    && answer.body().isObject()
+                    && !answer.body().has("error");
+            return succeeded ? next.apply(answer.body()) : other.apply(reply);
         });
-    }
-
-    /** The gateway answers with 408 where a request was given up, which may take effect all the same. */
-    private static Reply withoutDoubt(Reply reply) {
-        return reply instanceof Answered(int status, var headers, String body) && status == 408
-                ? new Answered(504, headers, body)
-                : reply;
     }
 
     static long revision(JsonNode answer) {

@@ -95,7 +95,8 @@ public record TemplateCalls(Requests store, Workload workload) implements HttpCa
         }
 
         private Result result(Answered answer) {
-            if (AnswerPattern.any(store.notLeader(), answer) || AnswerPattern.any(request.refused(), answer)) {
+            if (AnswerPattern.sendsToLeader(store.notLeader(), answer)
+                    || AnswerPattern.any(request.refused(), answer)) {
                 return Result.fail(op.value(), HttpClient.excerpt(answer));
             }
             if (mayBeCut(answer) && (operation.answer() != Answer.NONE || request.readsBodies())) {

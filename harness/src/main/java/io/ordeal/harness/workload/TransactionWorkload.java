@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -75,14 +74,6 @@ public final class TransactionWorkload extends NamedWorkload {
                         "list-append",
                         new Options(
                                 Options.standard().model(), Options.standard().algorithm(), expected)));
-    }
-
-    /** Returns the workload of an earlier run, which can judge its history; empty if this is not the name of one. */
-    static Optional<Workload> named(String name) {
-        return Stream.of(ConsistencyModel.values())
-                .<Workload>map(model -> new TransactionWorkload(model))
-                .filter(workload -> workload.name().equals(name))
-                .findFirst();
     }
 
     @Override

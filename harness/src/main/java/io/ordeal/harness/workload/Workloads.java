@@ -7,6 +7,7 @@ import io.ordeal.harness.definition.StoreAccess;
 import io.ordeal.harness.definition.StoreDefinition;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.histories.txn.ConsistencyModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -51,6 +52,13 @@ public final class Workloads {
 
     private Workloads() {}
 
+    /** Returns every workload that {@code --workload} can name. Those of transactions come last. */
+    public static List<Workload> known() {
+        Stream<Workload> transactions = Stream.of(ConsistencyModel.values()).map(TransactionWorkload::new);
+        return Stream.concat(Stream.concat(ALL.stream(), OF_OTHER_STORES.stream()), transactions)
+                .toList();
+    }
+
     /** Returns those whose operations the system of a plan has. */
     public static List<Workload> all(TestPlan plan) {
         if (EtcdApi.isV3(plan)) {
@@ -59,7 +67,7 @@ public final class Workloads {
         StoreAccess access = plan.definition().isEmpty()
                 ? EtcdApi.V2
                 : StoreDefinition.parse(plan.definition()).access();
-        List<Workload> described = access == EtcdApi.V2 ? ALL : DescribedWorkloads.all(access);
+        List<Workload> described = access == EtcdApi.V2 ? ALL : DescribedWorkloads.all(access, plan.nodes());
         // Without any, the refusal of the usual one says what to add.
         return described.isEmpty() ? List.of(ALL.getFirst()) : described;
     }
@@ -127,10 +135,9 @@ public final class Workloads {
         if (name.equals(ObjectWorkload.NAME)) {
             throw new InvalidPlanException("only the test that made this run has the class that says what is right");
         }
-        return Stream.concat(ALL.stream(), OF_OTHER_STORES.stream())
+        return known().stream()
                 .filter(workload -> workload.name().equals(name))
                 .findFirst()
-                .or(() -> TransactionWorkload.named(name))
                 .orElseThrow(() -> new InvalidPlanException("unknown workload '%s': must be one of %s"
                         .formatted(name, ALL.stream().map(Workload::name).collect(joining(", ")))));
     }

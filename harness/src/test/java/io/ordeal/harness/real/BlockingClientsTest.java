@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class BlockingClientsTest {
 
@@ -226,5 +228,40 @@ class BlockingClientsTest {
             throw new AssertionError("mine");
         });
         assertThatThrownBy(() -> end(clients, WRITE)).hasMessage("mine");
+    }
+
+    /** As a read from a socket, the call ends only when its client is closed. */
+    @Test
+    @Timeout(60)
+    void clientIsClosedAlthoughItsCallIgnoresInterrupts() throws InterruptedException {
+        var called = new CountDownLatch(1);
+        var closed = new Semaphore(0);
+        var ended = new CountDownLatch(1);
+        var calls = new BlockingClients.Calls<AutoCloseable>() {
+            @Override
+            public Result perform(AutoCloseable client, Op op) {
+                called.countDown();
+                closed.acquireUninterruptibly();
+                ended.countDown();
+                return Result.ok(null);
+            }
+
+            @Override
+            public boolean reads(Op op) {
+                return false;
+            }
+
+            @Override
+            public boolean isRefusal(Exception thrown) {
+                return false;
+            }
+        };
+        var clients = new BlockingClients<>(
+                _ -> closed::release, Routing.NONE, calls, timeline, PATIENCE, Duration.ofMillis(1));
+        try (Client client = clients.open(NODE)) {
+            client.perform(WRITE, _ -> {});
+            called.await();
+        }
+        ended.await();
     }
 }

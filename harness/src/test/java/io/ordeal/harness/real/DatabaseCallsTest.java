@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.definition.Database;
 import io.ordeal.harness.definition.StoreDefinition;
+import io.ordeal.harness.definition.StoreOperation;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.QueueWorkload;
 import io.ordeal.harness.workload.RegisterWorkload;
 import io.ordeal.harness.workload.Workload;
+import io.ordeal.harness.workload.Workloads;
 import io.ordeal.histories.op.Outcome;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -21,17 +24,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is known about an operation, by where its transaction has ended. */
 class DatabaseCallsTest {
 
+    private static final String FILE = """
+            image: postgres:15
+            port: 5432
+            jdbc: jdbc:postgresql://$host:$port/postgres
+            driver: postgresql.jar
+            """;
+
     private static final Database DATABASE =
-            (Database) StoreDefinition.parse("""
-                    image: postgres:15
-                    port: 5432
-                    jdbc: jdbc:postgresql://$host:$port/postgres
-                    driver: postgresql.jar
-                    """).access();
+            (Database) StoreDefinition.parse(FILE).access();
 
     private static final Op CAS = new Op(0, 0, "cas", List.of("r1", List.of(5L, 6L)));
 
@@ -115,5 +122,36 @@ class DatabaseCallsTest {
 
         Connection refused = connection(1, Map.of("commit", failure("40001")));
         assertThat(calls.perform(refused, CAS).outcome()).isEqualTo(Outcome.FAIL);
+    }
+
+    @Test
+    void withoutTransactionsOnlyAStatementThatChangesNothingIsCertain() throws Exception {
+        var without = new DatabaseCalls(
+                (Database) StoreDefinition.parse(FILE + "transactions: false").access(), calls.workload());
+        assertThat(without.perform(connection(0, Map.of()), CAS).outcome()).isEqualTo(Outcome.FAIL);
+        assertThat(told).doesNotContain("setAutoCommit[false]", "commit", "rollback");
+        calls.distrustRollback(StoreOperation.CAS);
+        for (DatabaseCalls each : List.of(without, calls)) {
+            for (String state : List.of("08006", "40001")) {
+                Connection fails = connection(1, Map.of("execute", failure(state)));
+                assertThat(each.isRefusal(catchThrowableOfType(Exception.class, () -> each.perform(fails, CAS))))
+                        .isFalse();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, true, register queue-at-least-once set-eventual counter ids mutex log bank txn-read-committed",
+        "3, true, register queue-at-least-once set-eventual counter ids log bank txn-read-committed",
+        "1, false, register set-eventual counter ids mutex"
+    })
+    void allLeavesOutWhatTheDatabaseDoesNotPromise(int nodes, boolean transactions, String names) {
+        TestPlan plan = TestPlan.builder()
+                .system("store.yaml", FILE + "transactions: " + transactions)
+                .nodes(nodes)
+                .faults("none")
+                .build();
+        assertThat(Workloads.all(plan)).extracting(Workload::name).containsExactly(names.split(" "));
     }
 }

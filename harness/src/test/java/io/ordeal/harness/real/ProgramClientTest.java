@@ -3,16 +3,26 @@ package io.ordeal.harness.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.workload.DescribedWorkloads;
+import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.RegisterWorkload;
+import io.ordeal.harness.workload.Workloads;
+import io.ordeal.histories.op.Outcome;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgramClientTest {
 
@@ -71,5 +81,67 @@ class ProgramClientTest {
         assertThatThrownBy(() -> new ProgramClient(
                         Path.of("."), List.of("sh", "-c", "echo 'connection refused' >&2; sleep 0.1")))
                 .hasMessage("the client has ended: connection refused");
+    }
+
+    /** The operation is one of the workload; the last column is the value that it completes with, or the outcome. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            register | cas      | {'ok':false}                          | unclear
+            register | cas      | {'ok':0}                              | unclear
+            register | write    | {'ok':0}                              | null
+            register | cas      | {'ok':null,'fail':'another value'}    | FAIL
+            register | cas      | {'ok':false,'fail':'another value'}   | FAIL
+            register | cas      | {'fail':null}                         | FAIL
+            register | cas      | {'fail':false}                        | unclear
+            register | cas      | {'fail':null,'info':'reset'}          | INFO
+            register | cas      | {'fail':'no','info':'reset'}          | unclear
+            register | cas      | {'ok':true,'fail':'no'}               | unclear
+            register | write    | {'ok':null,'error':'timeout'}         | unclear
+            register | write    | {'ok':null}{'fail':'no'}              | unclear
+            register | read     | {'ok':'2','fail':null,'info':''}      | 2
+            register | read     | {'ok':true,'value':2}                 | unclear
+            counter  | read     | {'ok':null}                           | 0
+            set      | read     | {'ok':['1',2]}                        | [1, 2]
+            set      | read     | {'ok':null}                           | []
+            bank     | read     | {'ok':{'a':'5'}}                      | {a=5}
+            ids      | generate | {'ok':null}                           | unclear
+            mutex    | acquire  | {'ok':true}                           | null
+            mutex    | acquire  | {'ok':false}                          | unclear
+            """)
+    void answersAreReadStrictly(String workload, String f, String line, String expected) throws IOException {
+        Op op = op(f, null);
+        var answer =
+                new ProgramAnswer(op, DescribedWorkloads.find(Workloads.named(workload), op), line.replace('\'', '"'));
+        if (expected.equals("unclear")) {
+            assertThatThrownBy(answer::result)
+                    .isInstanceOf(ProgramAnswer.Unclear.class)
+                    .hasMessageContaining(answer.line());
+        } else if (answer.result().outcome() == Outcome.OK) {
+            Object found = KeyedValue.of(answer.result().value()).value();
+            assertThat(String.valueOf(found)).isEqualTo(expected);
+            assertThat(new ObjectMapper().writeValueAsString(found)).doesNotContainPattern("\"[0-9]");
+        } else {
+            assertThat(answer.result().outcome()).hasToString(expected);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void interruptEndsTheWaitForAnAnswerAndKillsTheProgram() throws Exception {
+        try (var client = new ProgramClient(
+                Path.of("."), List.of("sh", "-c", "sleep 600 & echo \"{\\\"ok\\\":$!}\" | sed p; wait"))) {
+            long child = (Long) Objects.requireNonNull(
+                    KeyedValue.of(calls.perform(client, op("read", null)).value())
+                            .value());
+            ProcessHandle started = ProcessHandle.of(child).orElseThrow();
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> calls.perform(client, op("read", null)))
+                    .isInstanceOf(InterruptedIOException.class);
+            assertThat(Thread.interrupted()).isTrue();
+            // An orphan that nothing waits for stays as a zombie, which has no command.
+            while (started.info().command().isPresent()) {
+                Thread.sleep(10);
+            }
+        }
     }
 }

@@ -114,11 +114,18 @@ class EtcdV3CallsTest {
         Step write = begin("register", "write", pair("r1", 6L));
         assertThat(text(write)).isEqualTo("/v3/kv/put {'key':'r1','value':'6','lease':0}");
         assertThat(outcome(after(write, new Lost("reset")))).isEqualTo(Outcome.INFO);
-        for (int status : new int[] {408, 503, 504}) {
+        for (int status : new int[] {400, 408, 429, 499, 503, 504}) {
             assertThat(outcome(after(write, new Answered(status, Map.of(), "{}"))))
                     .isEqualTo(Outcome.INFO);
         }
-        assertThat(outcome(after(write, new Answered(400, Map.of(), "{}")))).isEqualTo(Outcome.FAIL);
+        String tooLarge = "{\"code\":3,\"message\":\"etcdserver: request is too large\"}";
+        assertThat(outcome(after(write, new Answered(400, Map.of(), tooLarge)))).isEqualTo(Outcome.FAIL);
+    }
+
+    @Test
+    void everyElementWithALeaseHasAValue() {
+        Step grant = begin("ttl", "set", pair("t1", List.of(5L, 2L)));
+        assertThat(text(answered(grant, "'ID':'77'"))).isEqualTo("/v3/kv/put {'key':'t1/5','value':'5','lease':77}");
     }
 
     private static Outcome outcome(Step step) {
@@ -177,6 +184,8 @@ class EtcdV3CallsTest {
         String result = "'result':{" + HEADER + ",'ID':'77'";
         assertThat(answered(renew, result + ",'TTL':'2'}")).isEqualTo(Result.ok(pair("t1", 30L)));
         assertThat(outcome(answered(renew, result + "}"))).isEqualTo(Outcome.FAIL);
+        assertThat(outcome(answered(renew, "'error':{'message':'etcdserver: request timed out'}")))
+                .isEqualTo(Outcome.INFO);
         assertThat(answered(
                         begin("ttl", "read", pair("t1", null)),
                         "'kvs':[{'key':'t1/7','create_revision':'9','value':'7','lease':'77'}]"))

@@ -128,7 +128,7 @@ class RegisterWorkloadTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
             404 | {"errorCode":100}      | OK   | FAIL | FAIL
-            404 | 404 page not found     | FAIL | FAIL | FAIL
+            404 | 404 page not found     | FAIL | INFO | INFO
             412 | {"errorCode":101}      | FAIL | FAIL | FAIL
             400 | {"errorCode":209}      | FAIL | FAIL | FAIL
             403 | {"errorCode":102}      | FAIL | FAIL | FAIL

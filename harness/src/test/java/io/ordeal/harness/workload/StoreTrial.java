@@ -242,7 +242,7 @@ final class StoreTrial {
             states.add(states.getLast().apply(repeated.removeFirst()).next());
         }
         return mistake == Defect.EFFECTIVE_REFUSALS && succeeded
-                ? new Response(403, new TreeMap<>(), new byte[0])
+                ? new Response(403, new TreeMap<>(), "{\"errorCode\":102}".getBytes(StandardCharsets.UTF_8))
                 : API.response(write, applied.result(), at(applied.next()));
     }
 

@@ -345,4 +345,12 @@ class TemplateCallsTest {
                 .hasMessage(
                         "store.yaml has no set.add, which --workload set needs; add it under `set:`, such as `add: POST /set/$key/add?value=$value`");
     }
+
+    @ParameterizedTest
+    @CsvSource({"not the leader, FAIL", "'request timed out, possibly due to previous leader failure', INFO"})
+    void timeoutIsUnknownEvenIfThePatternForFollowersMatches(String body, Outcome expected) {
+        assertThat(result(SHOP + "not-leader: 503 .*leader.*", "write", 7L, answer(503, body))
+                        .outcome())
+                .isEqualTo(expected);
+    }
 }
