@@ -1,6 +1,6 @@
 package io.ordeal.histories.datatype;
 
-import static java.util.stream.Collectors.toSet;
+import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.PlainValue;
@@ -8,6 +8,7 @@ import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -16,13 +17,13 @@ import java.util.stream.Stream;
 /** Adds to a proof about one element of a collection how many acknowledged writes are gone in all. */
 final class LostElements {
 
-    private static final Set<String> WRITES = Set.of("add", "append", "enqueue");
+    private static final List<String> WRITES = List.of("add", "append", "enqueue");
 
     private LostElements() {}
 
     /** Counts the writes of elements that an audit found to be lost, and says so in the first proof. */
     static List<Proof> counted(List<Proof> proofs, Stream<?> lost, List<Operation> operations) {
-        Set<PlainValue> gone = lost.map(PlainValue::new).collect(toSet());
+        Set<PlainValue> gone = lost.map(PlainValue::new).collect(toCollection(LinkedHashSet::new));
         Stream<Proof> first = proofs.stream()
                 .limit(1)
                 .map(proof -> counted(proof, operations, write -> gone.contains(element(write)), "are gone"));
@@ -35,7 +36,7 @@ final class LostElements {
         if (!(read.result() instanceof Collection<?> elements)) {
             return proof;
         }
-        Set<PlainValue> found = elements.stream().map(PlainValue::new).collect(toSet());
+        Set<PlainValue> found = elements.stream().map(PlainValue::new).collect(toCollection(LinkedHashSet::new));
         return counted(
                 proof,
                 operations,

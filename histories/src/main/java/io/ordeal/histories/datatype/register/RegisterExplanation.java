@@ -6,6 +6,7 @@ import io.ordeal.histories.audit.Proof;
 import io.ordeal.histories.op.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -258,8 +259,9 @@ public final class RegisterExplanation {
             if (missed.size() < 2) {
                 return Optional.empty();
             }
-            Set<PlainValue> values =
-                    missed.stream().flatMap(access -> access.written().stream()).collect(Collectors.toSet());
+            Set<PlainValue> values = missed.stream()
+                    .flatMap(access -> access.written().stream())
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
             String later = first(access -> access.end() > culprit.begin()
                             && access.found().filter(values::contains).isPresent())
                     .map(access -> "another operation found %s then or later"
