@@ -5,17 +5,23 @@ import io.ordeal.harness.real.BlockingClients.Opening;
 import io.ordeal.harness.run.AwaitsClients;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.ForwardingCluster;
+import io.ordeal.nemesis.cluster.NodeMonitor;
+import io.ordeal.nemesis.cluster.NodeMonitor.EndedProcess;
+import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,9 +38,15 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** After this many attempts in vain, the node is checked for whether it still runs. */
+    private static final int INSPECTION = 10;
+
     private final Cluster inner;
     private final Opening<?> opening;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Nodes that a fault has ended since they were last started. */
+    private final Set<NodeName> killed = ConcurrentHashMap.newKeySet();
 
     ClientReadiness(Cluster inner, Opening<?> opening) {
         this.inner = inner;
@@ -44,6 +56,21 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients {
     @Override
     public Cluster inner() {
         return inner;
+    }
+
+    @Override
+    public void inject(Fault fault, Consumer<FaultEvidence> done) {
+        switch (fault) {
+            case Fault.Kill kill -> killed.addAll(kill.nodes());
+            case Fault.Terminate terminate -> killed.addAll(terminate.nodes());
+            default -> {}
+        }
+        inner.inject(fault, evidence -> {
+            if (fault instanceof Fault.Start start) {
+                killed.removeAll(start.nodes());
+            }
+            done.accept(evidence);
+        });
     }
 
     @Override
@@ -89,10 +116,31 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients {
                 state = "answers after ";
                 break;
             }
+            Optional<NodeEffect> ended = failed % INSPECTION == INSPECTION - 1 ? ended(node) : Optional.empty();
+            if (ended.isPresent()) {
+                return ended;
+            }
             Thread.sleep(PAUSE);
         }
         long millis = millisSince(began);
         return Optional.of(new NodeEffect(node, true, state + millis + " ms").withStart(millis));
+    }
+
+    /** Returns that the process of a node has ended by itself, if it has. */
+    private Optional<NodeEffect> ended(NodeName node) throws InterruptedException {
+        Optional<NodeMonitor> monitor = monitor();
+        if (monitor.isEmpty() || killed.contains(node)) {
+            return Optional.empty();
+        }
+        var seen = new LinkedBlockingQueue<Optional<EndedProcess>>();
+        timeline()
+                .execute(() ->
+                        monitor.get().inspect(node, ended -> seen.add(ended.filter(_ -> !killed.contains(node)))));
+        return Optional.ofNullable(seen.poll(ATTEMPT.toMillis(), TimeUnit.MILLISECONDS))
+                .flatMap(ended -> ended)
+                .map(process -> "exit code " + process.exitCode())
+                .map(code -> new NodeEffect(node, false, "ended with " + code + " before it accepted a client")
+                        .withFailure(code));
     }
 
     private boolean connects(NodeName node, ExecutorService threads) throws InterruptedException {

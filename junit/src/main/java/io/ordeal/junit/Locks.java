@@ -41,6 +41,14 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
         return withElement("release", (client, lock, _) -> operation.perform(client, lock));
     }
 
+    /**
+     * Says how to free a lock, whoever has it. A store needs this if a lock ends neither with a {@link #lease} nor with its connection. It is
+     * called after the faults, for a lock that may belong to a client which is gone, and must also succeed if the lock is free.
+     */
+    public Locks<C> breakLock(ClientCommand<C> operation) {
+        return withElement(MutexWorkload.BREAK, (client, lock, _) -> operation.perform(client, lock));
+    }
+
     /** Adds writes with the fencing token of a lock: those of former holders are refused. */
     public Locks<C> write(Write<C> operation) {
         return with(
@@ -60,7 +68,7 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
 
     @Override
     Workload workload() {
-        return new MutexWorkload(lease, operations.containsKey("write"));
+        return new MutexWorkload(lease, operations.containsKey("write"), operations.containsKey(MutexWorkload.BREAK));
     }
 
     private @Nullable Object token(@Nullable Object answer) throws NotPerformed {

@@ -4,6 +4,7 @@ import io.ordeal.harness.runner.Runner.CompletedRun;
 import io.ordeal.harness.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.AssertProvider;
 
 /** A run that is over: what clients saw, and what that says about the store. AssertJ's {@code assertThat} takes it. */
@@ -13,6 +14,9 @@ public final class Run implements AssertProvider<RunAssert> {
 
     /** What a client threw first. */
     final Optional<Exception> firstFailure;
+
+    /** Whether an assertion has printed what was tested. */
+    final AtomicBoolean isPrinted = new AtomicBoolean();
 
     Run(CompletedRun run, Optional<Exception> firstFailure) {
         this.completed = run;

@@ -3,17 +3,23 @@ package io.ordeal.junit;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.report.TestBuild;
+import io.ordeal.harness.verdict.Finding;
+import io.ordeal.harness.verdict.KillFinding;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.txn.TransactionEvidence;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 
 /** Assertions on a run. */
 public final class RunAssert extends AbstractAssert<RunAssert, Run> {
+
+    private static final Set<String> OUTAGES = Set.of("recovery", "availability");
 
     RunAssert(Run run) {
         super(run, RunAssert.class);
@@ -22,7 +28,8 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
     /**
      * Requires that all operations behaved as if they had happened one after the other, each between its begin and its end. Clients that were
      * not served are told on the console, but are no violation; see {@link #isAvailable}. A run that proves nothing fails, such as one in which
-     * no fault had an effect, or after which nobody could read what had been written.
+     * no fault had an effect, nothing succeeded under faults, or after which nobody could read what had been written. So does a node that ends at
+     * each start.
      */
     public RunAssert isLinearizable() {
         return isValid();
@@ -37,7 +44,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
         if (results().counterexamples().isEmpty()) {
             throw failure("A violation was expected, but none was found: " + findings());
         }
-        return this;
+        return passed();
     }
 
     /**
@@ -47,8 +54,16 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
      */
     public RunAssert isAvailable() {
 
+        if (decides("restart", Verdict.INVALID)) {
+            throw failure("The store did not come back: "
+                    + String.join("\n", results().endedNodes()));
+        }
         if (!results().outages().isEmpty()) {
-            throw failure("The store did not serve all clients: "
+            boolean isCertain = results().findings().stream()
+                    .anyMatch(finding -> OUTAGES.contains(finding.checker()) && finding.verdict() == Verdict.INVALID);
+            throw failure((isCertain
+                            ? "The store did not serve all clients: "
+                            : "It is not known whether the store is available: ")
                     + String.join("; ", results().outages()));
         }
         if (results().failedFast()) {
@@ -56,10 +71,10 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
                     "A violation ended the run, so that it is not known whether clients are served after the faults: "
                             + findings());
         }
-        if (results().verdict() == Verdict.VACUOUS) {
+        if (results().verdict() == Verdict.VACUOUS || decides("activity", Verdict.VACUOUS)) {
             throw failure(findings());
         }
-        return this;
+        return passed();
     }
 
     /** Requires that the run has kept what it was judged by, and proves something. Tells of clients that were not served. */
@@ -71,12 +86,41 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
                     .map(first -> "The store is not correct" + expected() + ". " + String.join("\n", first.sentences()))
                     .orElseGet(this::findings));
         }
-        List<String> notes = results().notes();
-        if (!notes.isEmpty()) {
-            // Not every test has a log.
-            System.err.println("No violation, but " + String.join("; ", notes) + "\n  report: " + report());
+        return passed();
+    }
+
+    /** Prints what was tested, once for a run. Not every test has a log. */
+    private RunAssert passed() {
+        if (!actual.isPrinted.getAndSet(true)) {
+            TestPlan plan = actual.completed.plan();
+            List<String> notes = results().notes();
+            System.err.println("%s: %s, %s under %s, seed %s: %s%s\n  report: %s"
+                    .formatted(
+                            plan.system(),
+                            actual.verdict(),
+                            plan.workload(),
+                            plan.faults().isEmpty() ? "no faults" : String.join(", ", plan.faults()),
+                            plan.seed(),
+                            Stream.of("activity", KillFinding.NAME)
+                                    .flatMap(checker -> valid(checker).stream())
+                                    .collect(Collectors.joining("; ")),
+                            notes.isEmpty() ? "" : "\n  but " + String.join("; ", notes),
+                            report()));
         }
         return this;
+    }
+
+    private boolean decides(String checker, Verdict verdict) {
+        return results().findings().stream()
+                .anyMatch(finding -> finding.checker().equals(checker) && finding.decides(verdict));
+    }
+
+    /** Returns the summary of a finding that is valid. */
+    private Optional<String> valid(String checker) {
+        return results().findings().stream()
+                .filter(finding -> finding.checker().equals(checker) && finding.verdict() == Verdict.VALID)
+                .map(Finding::summary)
+                .findFirst();
     }
 
     /** Adds to the reason how to run the test again, and what a client threw if nothing worked. */
@@ -85,11 +129,15 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
         String again = UserTest.of(plan)
                 .map(test -> "\n  again:  " + new TestBuild(test).command(plan.seed()))
                 .orElse("");
-        boolean hasWorked = results().findings().stream()
-                .noneMatch(finding -> finding.checker().equals("activity") && finding.decides(Verdict.VACUOUS));
-        Optional<Exception> thrown = actual.firstFailure.filter(_ -> !hasWorked);
+        Optional<Exception> thrown = actual.firstFailure.filter(_ -> decides("activity", Verdict.VACUOUS));
         String cause = thrown.map(e -> "\n  thrown: " + e).orElse("");
-        var failure = new AssertionError(why + cause + again + "\n  report: " + report());
+        String ended = results().endedNodes().stream()
+                .filter(sentence -> !why.contains(sentence))
+                .map(sentence -> "\n  node:   " + sentence)
+                .collect(Collectors.joining());
+        String power =
+                valid(KillFinding.NAME).map(text -> "\n  power:  " + text).orElse("");
+        var failure = new AssertionError(why + ended + cause + power + again + "\n  report: " + report());
         thrown.ifPresent(failure::initCause);
         return failure;
     }
@@ -120,8 +168,13 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
             case UNKNOWN -> "It is not known whether the store behaved correctly: ";
             default -> "";
         };
+        // An outage that is not required often says why nothing else is known.
         return results().findings().stream()
-                .filter(finding -> finding.decides(results().verdict()))
+                .filter(finding -> finding.decides(results().verdict())
+                        || finding.decides(Verdict.VACUOUS)
+                        || (!meaning.isEmpty()
+                                && OUTAGES.contains(finding.checker())
+                                && finding.verdict() != Verdict.VALID))
                 .map(finding -> finding.checker() + ": " + finding.summary())
                 .collect(Collectors.joining("; ", meaning, ""));
     }

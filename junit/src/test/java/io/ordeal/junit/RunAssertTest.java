@@ -109,21 +109,37 @@ class RunAssertTest {
 
     /** Not every test has a log. */
     @Test
-    void runThatTestedLittleUnderFaultsSaysSo() {
-        Run untested = run(
-                new Finding("linearizable", Verdict.VALID, "9 operations have a linearization"),
-                new Finding("activity", Verdict.VACUOUS, "hardly anything was tested", Optional.empty(), false));
-        assertThat(untested).isAvailable();
+    void runThatPassesSaysOnceWhatItTested() {
+        Run passing = run(
+                new Finding("activity", Verdict.VALID, "9 of 10 operations succeeded"),
+                new Finding("recovery", Verdict.INVALID, "client 1 was not served", Optional.empty(), false));
         PrintStream console = System.err;
         var printed = new ByteArrayOutputStream();
         try {
             System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-            assertThat(untested).isLinearizable();
+            assertThat(passing).isLinearizable().isValid();
         } finally {
             System.setErr(console);
         }
         assertThat(printed.toString(StandardCharsets.UTF_8))
-                .contains("No violation, but hardly anything was tested\n  report: file:");
+                .startsWith(TEST + ": VALID, register under ")
+                .containsOnlyOnce(
+                        "seed 7: 9 of 10 operations succeeded\n  but client 1 was not served\n  report: file:");
+    }
+
+    @Test
+    void nodeThatEndsAtEachStartFailsEveryAssertion() {
+        Run dead = run(new Finding("restart", Verdict.INVALID, "n2 has ended at each of its starts"));
+        assertThatThrownBy(() -> assertThat(dead).isLinearizable()).hasMessageContaining("n2 has ended");
+        assertThatThrownBy(() -> assertThat(dead).isAvailable()).hasMessageContaining("n2 has ended");
+        assertThatThrownBy(() -> assertThat(dead).isNotLinearizable()).hasMessageContaining("n2 has ended");
+    }
+
+    @Test
+    void outageOnAnOverloadedHostDoesNotBlameTheStore() {
+        Run starved = run(new Finding("availability", Verdict.UNKNOWN, "overloaded", Optional.empty(), false));
+        assertThatThrownBy(() -> assertThat(starved).isAvailable())
+                .hasMessageStartingWith("It is not known whether the store is available: overloaded");
     }
 
     /** No client was asked to go on after the violation. */

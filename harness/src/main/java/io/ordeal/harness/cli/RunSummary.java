@@ -21,7 +21,7 @@ final class RunSummary {
 
     /** Such as {@code register · partition, kill · 5 nodes, simulated}. */
     static String title(TestPlan plan) {
-        String faults = plan.faults().isEmpty() ? "no faults" : String.join(", ", plan.faults());
+        String faults = plan.faults().isEmpty() ? "no faults" : String.join(", ", plan.faults()) + kills(plan);
         String where = switch (plan.cluster()) {
             case SIM -> "simulated";
             case DOCKER -> "in Docker";
@@ -33,6 +33,18 @@ final class RunSummary {
         String system = plan.system().equals(TestPlan.DEFAULT_SYSTEM) ? "" : " of " + plan.system();
         return "%s%s · %s · %s%s, %s"
                 .formatted(plan.workload(), reads, faults, Count.of(plan.nodes(), "node"), system, where);
+    }
+
+    /** A series prints only the title, so that it has to say what kills can lose. */
+    private static String kills(TestPlan plan) {
+        if (!plan.faults().contains("kill")) {
+            return "";
+        }
+        return switch (plan.kills()) {
+            case PROCESS -> " (kills lose nothing)";
+            case POWER_FAILURE -> plan.powerFailures() ? " (power failures)" : "";
+            case STRICT_NAMES -> " (power failures with strict names)";
+        };
     }
 
     /** Returns the title with the seed. */
@@ -61,6 +73,9 @@ final class RunSummary {
             out.println(("  %-" + width + "s  %-7s  %s").formatted(finding.checker(), verdict, finding.summary()));
         }
         String early = results.interrupted() ? "interrupted" : results.failedFast() ? "ended early" : "";
+        if (run.plan().strictNames()) {
+            early += early.isEmpty() ? "strict names" : "; strict names";
+        }
         out.println("%s%s   %s   again: %s"
                 .formatted(
                         results.verdict(),

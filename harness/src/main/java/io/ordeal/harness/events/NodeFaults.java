@@ -144,7 +144,11 @@ final class NodeFaults {
                 harmed("upgrade").clear();
                 pending.remove("upgrade");
             }
-            case Fault.Resume _, Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ ->
+            case Fault.Resume resume ->
+                harmed("pause")
+                        .removeIf(node -> resume.equals(new Fault.Resume())
+                                || event.nodes().contains(node));
+            case Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ ->
                 harmed(event.fault().packageName()).clear();
             case Fault.Kill _,
                     Fault.Terminate _,
@@ -196,6 +200,13 @@ final class NodeFaults {
                         .allMatch(node -> connectedTo(node, running).equals(side)))
                 .filter(side -> running.stream().noneMatch(node -> isFaulty(node) && reaches(node, side)))
                 .findFirst();
+    }
+
+    /** Returns whether some node is connected to a majority of nodes that have no fault, apart from wrong clocks. */
+    boolean hasConnectedMajority() {
+        SortedSet<NodeName> able = new TreeSet<>(members);
+        harmed.forEach((kind, nodes) -> able.removeIf(node -> !kind.equals("clock") && nodes.contains(node)));
+        return able.stream().anyMatch(node -> connectedTo(node, able).size() > members.size() / 2);
     }
 
     /** Returns the members that run without faults of their own; none while that is not certain. */

@@ -21,13 +21,16 @@ import io.ordeal.nemesis.schedule.ScheduledFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
  * One run on an open cluster, in phases. First, operations under faults until the time limit; fault packages that have had
- * no effect by then are retried. Then all faults are healed. Then every client reads until it has been served, or the
- * recovery limit is over. The history marks where each phase begins. With fail-fast, checkers follow the run, and the first
+ * no effect by then are retried, and clients go on if nothing has succeeded since the first fault. Then all faults are healed. Then every client reads until it has been served, or the
+ * recovery limit is over. Nodes that are down after that are started once more.
+ *
+ * <p>The history marks where each phase begins. With fail-fast, checkers follow the run, and the first
  * certain violation ends it: the faults are healed, and there is no recovery.
  */
 public final class TestRun {
@@ -41,6 +44,9 @@ public final class TestRun {
     /** The time limit is over, and faults that have had no effect are injected again. */
     public static final String FAULT_RETRY = "encore";
 
+    /** The time limit is over and all faults are healed, but clients go on, since nothing has succeeded after the first fault. */
+    public static final String EXTENSION = "extension";
+
     /** The run was interrupted from outside. */
     public static final String INTERRUPTED = "interrupted";
 
@@ -53,9 +59,17 @@ public final class TestRun {
      */
     public static final String LAG = "lag";
 
+    /** The {@code f} of all entries of the nemesis that are no faults. */
+    public static final Set<String> NOTES = Set.of(PHASE, LAG, EndedNode.F, PressureSample.F);
+
     private static final int MAX_FAULT_RETRIES = 3;
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration WATCH_STEP = Duration.ofMillis(100);
+
+    /** An extension ends when this many operations have succeeded, or after {@link #LONGEST_EXTENSION}. */
+    private static final int ENOUGH = 20;
+
+    private static final Duration LONGEST_EXTENSION = Duration.ofSeconds(15);
 
     private final TestPlan plan;
     private final Workload workload;
@@ -65,6 +79,7 @@ public final class TestRun {
     private final Nemesis nemesis;
     private final RunListener listener;
     private final SchedulingLag lag;
+    private final SuccessCount successes = new SuccessCount();
     private List<OnlineCheck> checks;
     /** Learns of all events until it begins. */
     private Generator recovery;
@@ -140,6 +155,11 @@ public final class TestRun {
 
     private void perform(Supplier<Optional<String>> earlyEnd) {
         lag.begin();
+        if (plan.cluster() == TestPlan.ClusterKind.DOCKER) {
+            cluster.monitor()
+                    .ifPresent(monitor ->
+                            new PressureWatch(monitor, cluster.timeline(), recorder, () -> finished).begin());
+        }
         nemesis.follow(plan.schedule(), () -> {});
         interpreter.drive(Stagger.rate(plan.rate(), workload.operations(plan)), this::heal);
         cluster.timeline().schedule(plan.timeLimit(), this::endOfTime);
@@ -167,7 +187,7 @@ public final class TestRun {
             return;
         }
         if (isOver()) {
-            interpreter.finish();
+            finishOrExtend();
         } else {
             nemesis.heal(plan.schedule().heals(), this::retryFaults);
         }
@@ -182,12 +202,43 @@ public final class TestRun {
     /** Some faults show their effect only when they are healed, so what is missing is looked up again here. */
     private void retryFaults() {
         if (isOver()) {
-            interpreter.finish();
+            finishOrExtend();
         } else if (!cutShort) {
             Schedule missing = missingFaults();
             retries++;
             recorder.recordNemesis(PHASE, FAULT_RETRY);
             nemesis.follow(missing, this::endOfTime);
+        }
+    }
+
+    /** A short run may be over before a node has started again. What clients find after that tests the fault. */
+    private void finishOrExtend() {
+        if (cutShort || !successes.isMissing() || !healsInTime(plan)) {
+            interpreter.finish();
+            return;
+        }
+        nemesis.heal(plan.schedule().heals(), () -> {
+            if (!cutShort) {
+                recorder.recordNemesis(PHASE, EXTENSION);
+                extend(recorder.now() + LONGEST_EXTENSION.toNanos());
+            }
+        });
+    }
+
+    /** A schedule that leaves its faults in force until the time limit asks for no operations after them. */
+    private static boolean healsInTime(TestPlan plan) {
+        return plan.schedule().faults().stream()
+                .anyMatch(timed -> timed.fault().isHeal() && timed.at().compareTo(plan.timeLimit()) < 0);
+    }
+
+    private void extend(long until) {
+        if (cutShort) {
+            return;
+        }
+        if (successes.count() >= ENOUGH || recorder.now() >= until) {
+            interpreter.finish();
+        } else {
+            cluster.timeline().schedule(WATCH_STEP, () -> extend(until));
         }
     }
 
@@ -199,6 +250,7 @@ public final class TestRun {
     private void record(Event event, Optional<Responder> responder) {
         listener.onEvent(event, responder);
         recovery = recovery.after(event);
+        successes.add(event);
         for (OnlineCheck check : checks) {
             Optional<Alert> alert = check.accept(event);
             alert.ifPresent(listener::onAlert);
@@ -243,10 +295,19 @@ public final class TestRun {
         recoveryLag.begin();
         Generator informed = recovery;
         recovery = Phases.of();
+        long limit = recorder.now() + plan.recoveryLimit().toNanos();
         interpreter.drive(new TimeLimit(plan.recoveryLimit(), informed), () -> {
             recordLag(recoveryLag);
-            finished = true;
+            restartEnded(limit);
         });
+    }
+
+    private void restartEnded(long earliest) {
+        Runnable finish = () -> finished = true;
+        cluster.monitor()
+                .filter(_ -> !cutShort)
+                .map(monitor -> new RestartTrial(cluster, monitor, nemesis, recorder, () -> cutShort))
+                .ifPresentOrElse(trial -> trial.perform(earliest, finish), finish);
     }
 
     private void recordLag(SchedulingLag measured) {

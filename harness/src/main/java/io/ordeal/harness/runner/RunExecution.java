@@ -28,7 +28,6 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.cluster.Cluster;
-import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +35,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -228,9 +225,6 @@ public final class RunExecution {
                     new Recording(),
                     () -> earlyEnd(open.violations().get(), interrupt));
             conclusive = true;
-            if (plan.cluster() != ClusterKind.SIM) {
-                nameEnded(open.cluster());
-            }
         } catch (RuntimeException | AssertionError e) {
             if (!conclusive && found.get().isEmpty() && !RunAnalysis.isViolation(workload, pairing.history())) {
                 throw e;
@@ -238,17 +232,6 @@ public final class RunExecution {
             files.failed(e);
         }
         violations = List.copyOf(found.get());
-    }
-
-    /** Names the nodes that are down although all faults are healed: an outage says nothing of the reason. */
-    private void nameEnded(Cluster cluster) {
-        var observed = new AtomicReference<SortedSet<NodeName>>();
-        cluster.observe(view -> observed.set(view.down()));
-        cluster.timeline().runUntil(() -> observed.get() != null);
-        for (NodeName node : observed.get()) {
-            listener.onProgress("the process of %s has ended by itself; its output is in %s"
-                    .formatted(node, folder().nodes().resolve(node.value())));
-        }
     }
 
     private void redraw(Cluster cluster) {

@@ -20,6 +20,7 @@ import io.ordeal.histories.checker.LinearizabilityText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -40,7 +41,11 @@ final class ResultsJson {
         list(json, "findings", results.findings(), ResultsJson::finding);
         list(json, "stats", results.stats(), ResultsJson::stats);
         json.put("recoverySeconds", results.recovery().map(ResultsJson::seconds).orElse(null));
-        list(json, "faults", results.windows(), (each, window) -> window(each, window, results.during(window)));
+        Iterator<Long> succeeded = results.succeededDuringFaults().iterator();
+        list(json, "faults", results.windows(), (each, window) -> {
+            window(each, window, results.during(window));
+            each.put("succeeded", succeeded.next());
+        });
         list(json, "leaders", results.leaders(), ResultsJson::leadership);
         json.putPOJO("states", results.states().byWord());
         list(json, "explanations", results.explanations(), ResultsJson::explanation);

@@ -133,6 +133,9 @@ final class Availability {
         }
     }
 
+    /** A sentence about an outage, and its times. */
+    private record Unserved(String text, long from, long until) {}
+
     private final TestPlan plan;
     private final History history;
     private final List<NodeName> nodes;
@@ -167,7 +170,7 @@ final class Availability {
     /**
      * Returns a finding for each outage; one in all if there was none; none if no majority was well for long enough.
      */
-    static List<Finding> findings(TestPlan plan, History history, RunPhases phases) {
+    static List<Finding> findings(TestPlan plan, History history, RunPhases phases, Overload overload) {
         var availability = new Availability(plan, history, phases);
         Duration lag = RunPhases.lag(history, 0);
         List<MajoritySide> certain = MajoritySide.in(history, availability.nodes).stream()
@@ -176,11 +179,11 @@ final class Availability {
         List<MajoritySide> sides = certain.stream()
                 .filter(side -> side.until() - availability.begin(side) >= availability.limits.silence.toNanos())
                 .toList();
-        List<String> found = sides.stream()
+        List<Unserved> found = sides.stream()
                 .flatMap(side -> availability.outages(side).stream())
                 .toList();
         List<Finding> outages = (found.isEmpty() ? availability.lasting(certain).stream() : found.stream())
-                .map(outage -> Recovery.outage(NAME, outage, lag, plan.recoveryLimit()))
+                .map(outage -> overload.outage(NAME, outage.text(), outage.from(), outage.until(), lag))
                 .toList();
         if (!outages.isEmpty()) {
             return outages;
@@ -200,8 +203,8 @@ final class Availability {
     }
 
     /**
-     * Returns a finding if hardly any operation succeeded from the first fault until all were healed. The limits may allow that, and a store
-     * without a majority cannot help it, so that no verdict depends on it.
+     * Returns a finding if hardly any operation succeeded from the first fault until all were healed. The limits may allow that, so that
+     * no verdict depends on it.
      */
     private Optional<Finding> untested(List<MajoritySide> sides, List<Operation> main) {
         long begin = FaultWindow.in(history.events()).stream()
@@ -222,17 +225,13 @@ final class Availability {
                 all.ok(),
                 all.count());
         long possible = common(sides, begin, lastOffered);
-        Finding finding = possible < limits.silence().dividedBy(2).toNanos()
-                ? new Finding("activity", Verdict.VACUOUS, figures)
-                : new Finding(
-                        NAME,
-                        Verdict.UNKNOWN,
-                        String.format(
-                                Locale.ROOT,
-                                "%s, although a majority had no fault for %.1f s; a longer run tells whether that is an outage",
-                                figures,
-                                possible / 1e9));
-        return Optional.of(finding.notRequired());
+        String summary = String.format(
+                Locale.ROOT,
+                "%s, although a majority had no fault for %.1f s; a longer run tells whether that is an outage",
+                figures,
+                possible / 1e9);
+        return Optional.of(new Finding(NAME, Verdict.UNKNOWN, summary).notRequired())
+                .filter(_ -> possible >= limits.silence().dividedBy(2).toNanos());
     }
 
     /** A node that has answered while it was stopped was started by something else than the nemesis. */
@@ -252,13 +251,13 @@ final class Availability {
      * Returns a sentence if nodes without a fault served no client for the whole limit of recovery, though others had faults so often that each side
      * was short.
      */
-    private Optional<String> lasting(List<MajoritySide> sides) {
+    private Optional<Unserved> lasting(List<MajoritySide> sides) {
         return SteadyMajority.in(history, nodes, plan.recoveryLimit()).stream()
                 .flatMap(steady -> lasting(steady, sides).stream())
                 .findFirst();
     }
 
-    private Optional<String> lasting(MajoritySide steady, List<MajoritySide> sides) {
+    private Optional<Unserved> lasting(MajoritySide steady, List<MajoritySide> sides) {
         var outage = new Outage(steady.from());
         for (Operation operation : during(steady)) {
             Optional<NodeName> node = node(steady, operation);
@@ -299,7 +298,7 @@ final class Availability {
     }
 
     /** Returns a sentence about each outage of the whole side; if there is none, of its nodes. */
-    private List<String> outages(MajoritySide side) {
+    private List<Unserved> outages(MajoritySide side) {
         var current = new TreeMap<String, Outage>();
         var served = new TreeMap<String, Long>();
         var found = new TreeMap<String, Outage>();
@@ -324,7 +323,7 @@ final class Availability {
         return sentences(side, found);
     }
 
-    private List<String> sentences(MajoritySide side, Map<String, Outage> found) {
+    private List<Unserved> sentences(MajoritySide side, Map<String, Outage> found) {
         Outage reads = found.computeIfPresent(READS, (_, outage) -> atNodes(outage, found));
         Outage changes = found.get(CHANGES);
         if (reads != null && changes != null) {
@@ -375,8 +374,8 @@ final class Availability {
     }
 
     /** Names the nodes and clients that were not served, unless all were not. */
-    private String text(MajoritySide side, String what, Outage outage) {
-        return "%s failed from %s to %s (%s in a row%s), although %s had no fault and were connected since %s"
+    private Unserved text(MajoritySide side, String what, Outage outage) {
+        String text = "%s failed from %s to %s (%s in a row%s), although %s had no fault and were connected since %s"
                 .formatted(
                         outage.nodes.containsAll(side.members()) ? "all " + what : what + " at " + names(outage.nodes),
                         OperationTime.seconds(outage.from),
@@ -385,6 +384,7 @@ final class Availability {
                         outage.clients.size() == plan.concurrency() ? "" : ", by " + Recovery.names(outage.clients),
                         names(side.nodes()),
                         OperationTime.seconds(side.from()));
+        return new Unserved(text, outage.from, outage.until);
     }
 
     private static String names(SortedSet<NodeName> nodes) {

@@ -27,7 +27,7 @@ public record FailureSignature(String text) {
     }
 
     private static FailureSignature of(Finding finding) {
-        String kind = finding.isOutage()
+        String kind = finding.isOutage() || finding.isRestart()
                 ? ""
                 : finding.evidence().map(Evidence::violation).orElseGet(() -> broken(finding.summary()));
         return new FailureSignature(finding.checker() + (kind.isEmpty() ? "" : ": " + kind));

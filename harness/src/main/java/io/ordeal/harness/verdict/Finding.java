@@ -53,6 +53,11 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
         return checker.equals(Availability.NAME) || checker.equals(Recovery.NAME);
     }
 
+    /** Whether it is about a node that ended by itself. */
+    boolean isRestart() {
+        return checker.equals(Restarts.NAME);
+    }
+
     /** Whether the run has this verdict because of it. */
     public boolean decides(Verdict ofRun) {
         return required && verdict == ofRun;

@@ -3,7 +3,11 @@ package io.ordeal.harness.verdict;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.run.ClientRouting;
+import io.ordeal.harness.workload.AbandonedLocks;
+import io.ordeal.harness.workload.AbandonedLocks.Cause;
+import io.ordeal.harness.workload.MutexWorkload;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
@@ -27,12 +31,10 @@ final class Recovery {
 
     static final String NAME = "recovery";
 
-    /** If the harness itself was not scheduled for this part of the limit, an outage proves nothing. */
-    private static final int OVERLOADED_PART = 10;
-
     private final TestPlan plan;
     private final History history;
     private final RunPhases phases;
+    private final Overload overload;
     private final Duration lag;
 
     /** The last attempt of each request that a client has made in vain; by client, then by request. */
@@ -40,6 +42,12 @@ final class Recovery {
 
     /** Requests that were answered, each with its client before it. */
     private final TreeSet<String> answered = new TreeSet<>();
+
+    /** The first attempt of each request that was not answered, with its client before it. */
+    private final TreeMap<String, Long> waitingSince = new TreeMap<>();
+
+    /** The longest time from the first attempt of a request until its answer. */
+    private long longestWait;
 
     /** Clients that had an answer within the limit. */
     private final TreeSet<Long> reached = new TreeSet<>();
@@ -50,8 +58,9 @@ final class Recovery {
     /** Nodes that have performed a change. */
     private final TreeSet<String> changing = new TreeSet<>();
 
-    Recovery(TestPlan plan, History history, RunPhases phases) {
+    Recovery(TestPlan plan, History history, RunPhases phases, Overload overload) {
         this.plan = plan;
+        this.overload = overload;
         this.history = history;
         this.phases = phases;
         this.lag = RunPhases.lag(history, phases.healed().orElse(Long.MAX_VALUE));
@@ -73,12 +82,22 @@ final class Recovery {
         long client = operation.process() % plan.concurrency();
         String request = request(operation);
         SortedMap<String, Operation> open = unanswered.computeIfAbsent(client, _ -> new TreeMap<>());
+        if (operation.f().equals(MutexWorkload.BREAK)
+                && operation.outcome() != Outcome.OK
+                && possible.contains(request)) {
+            return; // It is enough that one client breaks a lock.
+        }
         boolean isServed = operation.outcome() == Outcome.OK || hasLostRace(operation);
         if (isServed && (isInTime(operation) || (reached.contains(client) && !open.containsKey(request)))) {
             answered.add(client + " " + request);
             reached.add(client);
             open.remove(request);
+            Long since = waitingSince.remove(client + " " + request);
+            longestWait = Math.max(
+                    longestWait, since == null ? 0 : operation.invocation().time() - since);
         } else if (!answered.contains(client + " " + request)) {
+            waitingSince.putIfAbsent(
+                    client + " " + request, operation.invocation().time());
             open.merge(request, operation, (known, latest) -> isServed ? known : latest);
         }
     }
@@ -112,24 +131,6 @@ final class Recovery {
         return key == null ? "" : key;
     }
 
-    /**
-     * Returns a finding on clients that were not served.
-     *
-     * @param lag how long the harness itself was not scheduled; on such a machine an outage proves nothing
-     */
-    static Finding outage(String checker, String what, Duration lag, Duration limit) {
-        return lag.isPositive() && lag.multipliedBy(OVERLOADED_PART).compareTo(limit) >= 0
-                ? new Finding(
-                        checker,
-                        Verdict.UNKNOWN,
-                        String.format(
-                                Locale.ROOT,
-                                "%s; but this machine is overloaded: the harness itself was not scheduled for %.1f s",
-                                what,
-                                lag.toMillis() / 1000.0))
-                : new Finding(checker, Verdict.INVALID, what);
-    }
-
     /** Returns how long it took until every client had an answer to each of its requests; empty if that took too long. */
     Optional<Duration> served() {
         boolean all = unanswered.size() == plan.concurrency()
@@ -154,7 +155,63 @@ final class Recovery {
                     : took.get().toMillis() + " ms";
             return new Finding(NAME, Verdict.VALID, "every client was served within " + after + " of healing");
         }
-        return hasServed ? outage(NAME, late(), lag, plan.recoveryLimit()) : new Finding(NAME, Verdict.VACUOUS, late());
+        if (!hasServed) {
+            return new Finding(NAME, Verdict.VACUOUS, late());
+        }
+        List<Cause> held = heldLocks();
+        if (!held.isEmpty() && held.stream().noneMatch(Cause::hasLease)) {
+            return new Finding(NAME, Verdict.UNKNOWN, late() + "; but " + text(held));
+        }
+        long healed = phases.healed().orElse(0L);
+        if (wasBusy(healed)) {
+            String less = UserTest.of(plan).isPresent()
+                    ? "use fewer keys(…) or clients(…)"
+                    : "raise --recovery-limit, or lower --keys or --concurrency";
+            return new Finding(
+                    NAME,
+                    Verdict.UNKNOWN,
+                    "the clients were still being served %s s after healing, but had not made all their requests; %s"
+                            .formatted(plan.recoveryLimit().toSeconds(), less));
+        }
+        String what = held.isEmpty() ? late() : late() + "; " + text(held);
+        return overload.outage(NAME, what, healed, healed + plan.recoveryLimit().toNanos(), lag);
+    }
+
+    /** Returns whether the time ran out only because there are many requests: no client has waited for one for half of the limit. */
+    private boolean wasBusy(long healed) {
+        long limit = plan.recoveryLimit().toNanos();
+        return reached.size() == plan.concurrency()
+                && 2 * longestWait < limit
+                && waitingSince.values().stream().allMatch(since -> 2 * (healed + limit - since) < limit);
+    }
+
+    /** Returns why locks may be held, if all that clients got in the end were refusals of these locks; else nothing. */
+    private List<Cause> heldLocks() {
+        List<Operation> open = unanswered.values().stream()
+                .flatMap(requests -> requests.values().stream())
+                .toList();
+        if (!open.stream().allMatch(last -> last.f().equals("acquire") && Availability.isServed(history, last))) {
+            return List.of();
+        }
+        var locks = new AbandonedLocks();
+        history.events().forEach(locks::follow);
+        List<Optional<Cause>> causes = open.stream()
+                .map(last -> locks.of(String.valueOf(key(last.argument()))))
+                .distinct()
+                .toList();
+        return causes.contains(Optional.<Cause>empty())
+                ? List.of()
+                : causes.stream().flatMap(Optional::stream).toList();
+    }
+
+    private String text(List<Cause> held) {
+        String remedy = UserTest.of(plan).isPresent()
+                ? "say with breakLock(…) how to free it"
+                : "give the store's file the operation `break`, which frees it";
+        return held.stream().map(Cause::text).collect(joining("; "))
+                + (held.stream().anyMatch(Cause::hasLease)
+                        ? ", although it has a lease"
+                        : ". If such a lock does not end by itself, " + remedy);
     }
 
     /** Returns a finding if no client has reached every key since the faults were healed: what was lost would not be seen. */

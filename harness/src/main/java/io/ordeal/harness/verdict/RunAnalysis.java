@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.checker.Check;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -69,15 +71,24 @@ public final class RunAnalysis {
         var phases = RunPhases.of(history);
         List<Stats> stats = Stats.each(phases.main());
         List<FaultWindow> windows = FaultWindow.in(history.events());
-        var recovery = new Recovery(plan, history, phases);
+        var overload = new Overload(plan, history);
+        var recovery = new Recovery(plan, history, phases, overload);
 
         List<Served> parts = Served.ofParts(workload, phases.main());
         List<Finding> checked = checked(workload, parts, history, limits);
         var findings = new ArrayList<>(checked);
-        String remarks = inRecovery(phases) + missedRate(plan, phases.main(), stats.getLast());
-        findings.add(activity(stats, parts, remarks));
+        findings.addAll(Restarts.findings(plan, history));
+        var coverage = new FaultCoverage(history, phases);
+        String remarks = inRecovery(phases)
+                + coverage.figures()
+                + overload.starvation()
+                        .map(why -> "; " + why)
+                        .orElseGet(() -> missedRate(plan, phases.main(), stats.getLast()));
+        findings.add(activity(stats, parts, coverage.untested(plan), remarks));
         plan.faults().forEach(kind -> findings.add(faults(kind, windows)));
-        findings.addAll(service(plan, history, phases, recovery, stats.getLast().ok() > 0));
+        KillFinding.of(plan, history).ifPresent(findings::add);
+        findings.addAll(service(
+                plan, history, phases, recovery, overload, stats.getLast().ok() > 0));
         findings.addAll(inside.findings(windows));
         if (phases.failedFast()) {
             if (inside.violations().isEmpty()) {
@@ -100,7 +111,7 @@ public final class RunAnalysis {
      * @param hasServed whether the cluster has served any client under faults
      */
     private static List<Finding> service(
-            TestPlan plan, History history, RunPhases phases, Recovery recovery, boolean hasServed) {
+            TestPlan plan, History history, RunPhases phases, Recovery recovery, Overload overload, boolean hasServed) {
         var findings = new ArrayList<Finding>();
         boolean endedEarly = phases.interrupted() || phases.failedFast();
         boolean isComplete = phases.healed().isPresent() && !endedEarly;
@@ -108,7 +119,7 @@ public final class RunAnalysis {
             findings.add(recovery.finding(hasServed));
         }
         if (hasServed && (isComplete || endedEarly)) {
-            findings.addAll(Availability.findings(plan, history, phases));
+            findings.addAll(Availability.findings(plan, history, phases, overload));
         }
         if (hasServed && !plan.availability()) {
             findings.replaceAll(Finding::notRequired);
@@ -165,10 +176,11 @@ public final class RunAnalysis {
         return missed && busy
                 ? String.format(
                         Locale.ROOT,
-                        "; %,.0f operations per second instead of %,.0f: that takes more than %d clients (--concurrency)",
+                        "; %,.0f operations per second instead of %,.0f: that takes more than %d clients (%s)",
                         main.size() / seconds,
                         plan.rate(),
-                        plan.concurrency())
+                        plan.concurrency(),
+                        UserTest.of(plan).isPresent() ? "clients(…)" : "--concurrency")
                 : "";
     }
 
@@ -180,7 +192,8 @@ public final class RunAnalysis {
                 : String.format(Locale.ROOT, ", and %,d of %,d in the recovery", recovery.ok(), recovery.count());
     }
 
-    private static Finding activity(List<Stats> stats, List<Served> parts, String remarks) {
+    /** @param untested why the faults were not tested */
+    private static Finding activity(List<Stats> stats, List<Served> parts, Optional<String> untested, String remarks) {
         Stats all = stats.getLast();
         String missing = parts.stream()
                 .flatMap(part -> part.missing()
@@ -191,6 +204,9 @@ public final class RunAnalysis {
         String figures = String.format(Locale.ROOT, "%,d of %,d operations succeeded", all.ok(), all.count()) + remarks;
         if (all.ok() == 0) {
             return new Finding("activity", Verdict.VACUOUS, "the cluster never served a client: " + figures);
+        }
+        if (untested.isPresent()) {
+            return new Finding("activity", Verdict.VACUOUS, untested.get() + ": " + figures);
         }
         if (!missing.isEmpty()) {
             return new Finding("activity", Verdict.VACUOUS, "no " + missing + " ever succeeded; " + figures);

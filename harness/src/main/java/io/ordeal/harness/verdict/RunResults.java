@@ -143,6 +143,18 @@ public final class RunResults {
         return summaries(Finding::isOutage);
     }
 
+    /** Returns a sentence for each node that ended by itself, whether the verdict depends on that or not. */
+    public List<String> endedNodes() {
+        return summaries(Finding::isRestart);
+    }
+
+    /** Returns, for each of the {@link #windows}, how many operations began and succeeded while that fault was in force. */
+    public List<Long> succeededDuringFaults() {
+        return windows().stream()
+                .map(new FaultCoverage(history, phases)::succeededDuring)
+                .toList();
+    }
+
     /** Returns what is worth knowing although the verdict does not depend on it, such as outages that are allowed. */
     public List<String> notes() {
         return summaries(finding -> !finding.required());

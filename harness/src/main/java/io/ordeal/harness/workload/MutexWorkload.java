@@ -1,11 +1,13 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.generate.Context;
+import io.ordeal.harness.generate.Following;
 import io.ordeal.harness.generate.Generator;
 import io.ordeal.harness.generate.Limit;
 import io.ordeal.harness.generate.Next;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.generate.Phases;
+import io.ordeal.harness.generate.While;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.checker.Checkers;
 import io.ordeal.histories.op.Event;
@@ -29,8 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MutexWorkload extends NamedWorkload {
 
+    /** The operation that frees a lock, whoever has it. */
+    public static final String BREAK = "break";
+
     private final Optional<Duration> lease;
     private final boolean writes;
+    private final boolean breaks;
 
     public MutexWorkload() {
         this(Optional.empty(), false);
@@ -41,6 +47,11 @@ public final class MutexWorkload extends NamedWorkload {
      * @param writes whether clients write with their fencing token, now and then after they have released the lock
      */
     public MutexWorkload(Optional<Duration> lease, boolean writes) {
+        this(lease, writes, false);
+    }
+
+    /** @param breaks whether the recovery begins by breaking the locks that may belong to a client which is gone */
+    public MutexWorkload(Optional<Duration> lease, boolean writes, boolean breaks) {
         super(
                 "mutex",
                 "locks that are acquired and released; one holder at a time",
@@ -48,6 +59,12 @@ public final class MutexWorkload extends NamedWorkload {
                 Checkers.named("mutual-exclusion"));
         this.lease = lease;
         this.writes = writes;
+        this.breaks = breaks;
+    }
+
+    /** Returns whether the recovery breaks locks. */
+    public boolean breaks() {
+        return breaks;
     }
 
     /** The argument of an acquire. */
@@ -60,15 +77,24 @@ public final class MutexWorkload extends NamedWorkload {
         return new Clients(this, keys(plan), new Holders(new TreeMap<>()), new TreeMap<>());
     }
 
-    /** Every client releases what it still has. Then it acquires every lock, and releases it. */
+    /** Every client releases what it still has, and abandoned locks are broken. Then every client acquires every lock, and releases it. */
     @Override
     public Generator recovery(TestPlan plan) {
-        return Phases.of(
-                new ReleaseAll(new Holders(new TreeMap<>())),
-                RecoveryRequest.inOrderOfKeys(
-                        keys(plan),
-                        RecoveryRequest.of("acquire", _ -> milliseconds()),
-                        (lock, _) -> new Limit(1, new KeyedValue(lock, null).repeat("release"))));
+        Generator releases = new ReleaseAll(new Holders(new TreeMap<>()));
+        Generator acquires = RecoveryRequest.inOrderOfKeys(
+                keys(plan),
+                RecoveryRequest.of("acquire", _ -> milliseconds()),
+                (lock, _) -> new Limit(1, new KeyedValue(lock, null).repeat("release")));
+        if (!breaks) {
+            return Phases.of(releases, acquires);
+        }
+        var abandoned = new AbandonedLocks();
+        List<Generator> each = keys(plan).stream()
+                .<Generator>map(lock -> new While(
+                        () -> abandoned.of(lock).isPresent(),
+                        RecoveryRequest.untilOk(new KeyedValue(lock, null).repeat(BREAK))))
+                .toList();
+        return new Following(abandoned::follow, Phases.of(releases, new Phases(each), acquires));
     }
 
     /**

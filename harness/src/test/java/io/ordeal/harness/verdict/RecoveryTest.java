@@ -4,6 +4,7 @@ import static io.ordeal.histories.op.Outcome.FAIL;
 import static io.ordeal.histories.op.Outcome.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Which answers count after the faults. The faults are healed at 15 s, and the limit is 30 s. */
@@ -22,10 +23,7 @@ class RecoveryTest {
     }
 
     private static Finding recovery(ServiceHistory history) {
-        return history.judged(ServiceHistory.plan(15)).findings().stream()
-                .filter(finding -> finding.checker().equals("recovery"))
-                .findFirst()
-                .orElseThrow();
+        return ServiceHistory.finding(history.judged(ServiceHistory.plan(15)), "recovery");
     }
 
     @Test
@@ -44,6 +42,24 @@ class RecoveryTest {
     @Test
     void keyThatNoClientCanChangeIsNotServed() {
         var history = twoAreServed().answer(2, 16, "write", "r2", OK).answer(2, 17, "write", "r4", FAIL);
+        assertThat(recovery(history).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void recoveryThatHasTooManyRequestsForItsLimitIsUnknown() {
+        Finding busy = recovery(twoAreServed().answer(2, 44, "write", "r4", FAIL));
+        assertThat(busy.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(busy.summary()).contains("raise --recovery-limit");
+    }
+
+    /** Each attempt takes 10 ms, as do the writes that succeed. */
+    @Test
+    void clientThatGivesUpEarlyShowsNoOutage() {
+        var history = twoAreServed().refused(2, 16, 45, "write");
+        Finding hasty = ServiceHistory.finding(
+                history.judged(ServiceHistory.plan(15).opTimeout(Duration.ofMillis(9))), "recovery");
+        assertThat(hasty.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(hasty.summary()).endsWith("write may need longer; raise --op-timeout");
         assertThat(recovery(history).verdict()).isEqualTo(Verdict.INVALID);
     }
 

@@ -79,6 +79,20 @@ final class ServiceHistory {
                 Optional.of(new Responder("n" + (client % 3 + 1), OptionalLong.empty())));
     }
 
+    /** The client tries a change of r9 once a second, and no node answers. */
+    ServiceHistory refused(int client, int from, int until, String f) {
+        List<Object> value = List.of("r9", 1L);
+        for (int second = from; second < until; second++) {
+            double time = second;
+            add(time, index -> new Invocation(index, nanos(time), client, f, value));
+            add(
+                    time + 0.01,
+                    index -> new Completion(
+                            index, nanos(time + 0.01), client, Outcome.FAIL, f, value, Optional.of("late")));
+        }
+        return this;
+    }
+
     ServiceHistory nemesis(String fault, String nodes, double from, double until, String fact) {
         String f = fault.split(" ", 2)[0];
         Map<String, Object> facts = nodes.isEmpty() ? Map.of() : Map.of(nodes, fact);
@@ -90,6 +104,28 @@ final class ServiceHistory {
                         nanos(until),
                         f,
                         Map.of("fault", fault, "does", nodes, "effect", !nodes.isEmpty(), "evidence", facts)));
+    }
+
+    /** An entry of the nemesis that is no fault. */
+    ServiceHistory note(double time, String f, Object value) {
+        return add(time, index -> new Disturbance(index, nanos(time), f, value));
+    }
+
+    /** All three clients have an answer to each read. */
+    ServiceHistory allServed(double from, double until) {
+        return served(0, from, until).served(1, from, until).served(2, from, until);
+    }
+
+    ServiceHistory allRefused(double from, double until) {
+        return refused(0, from, until).refused(1, from, until).refused(2, from, until);
+    }
+
+    /** Returns the first finding of a checker. */
+    static Finding finding(RunResults results, String checker) {
+        return results.findings().stream()
+                .filter(finding -> finding.checker().equals(checker))
+                .findFirst()
+                .orElseThrow();
     }
 
     ServiceHistory healed(double time) {

@@ -207,7 +207,7 @@ class ServiceTest {
     @Test
     void storeThatServesNobodyUnderFaultsIsNotKnownToBeAvailable() {
         RunResults results = unserved("n1");
-        assertThat(results.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(results.verdict()).isEqualTo(Verdict.VACUOUS);
         assertThat(results.outages())
                 .containsExactly(
                         "hardly anything was tested under faults: 0 of 390 operations succeeded between the first"
@@ -219,12 +219,8 @@ class ServiceTest {
     @Test
     void storeWithoutAMajorityIsNotBlamed() {
         RunResults results = unserved("n1 n2");
-        assertThat(results.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(results.verdict()).isEqualTo(Verdict.VACUOUS);
         assertThat(results.outages()).isEmpty();
-        assertThat(results.notes())
-                .singleElement()
-                .asString()
-                .startsWith("hardly anything was tested under faults: 0 of");
     }
 
     /** Nobody has seen whether the store still has what it acknowledged. */

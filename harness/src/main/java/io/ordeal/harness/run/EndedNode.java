@@ -1,0 +1,61 @@
+package io.ordeal.harness.run;
+
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.nemesis.topology.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An entry of a history about a node whose process had ended by itself when the run was over.
+ *
+ * @param restart what happened when it was started once more
+ * @param errors the lines of its log that say most about the cause
+ */
+public record EndedNode(NodeName node, long exitCode, Restart restart, List<String> errors) {
+
+    static final String F = "ended";
+
+    /** What happened when a node was started after the run. Histories have these names. */
+    public enum Restart {
+        /** It ended again. */
+        ENDED,
+        /** It kept running. */
+        RUNS,
+        /** The cluster could not start it. */
+        IMPOSSIBLE
+    }
+
+    public EndedNode {
+        errors = List.copyOf(errors);
+    }
+
+    /** Returns the value of the entry. */
+    public Map<String, Object> value() {
+        return new TreeMap<>(
+                Map.of("node", node.value(), "exit", exitCode, "restart", restart.name(), "errors", errors));
+    }
+
+    /** Returns these entries of a history. */
+    public static List<EndedNode> in(List<Event> history) {
+        var ended = new ArrayList<EndedNode>();
+        for (Event event : history) {
+            if (event instanceof Disturbance entry
+                    && entry.f().equals(F)
+                    && entry.value() instanceof Map<?, ?> value
+                    && value.get("node") instanceof String node
+                    && value.get("exit") instanceof Number code
+                    && value.get("errors") instanceof List<?> errors) {
+                List<String> lines = errors.stream().map(String::valueOf).toList();
+                for (Restart restart : Restart.values()) {
+                    if (restart.name().equals(value.get("restart"))) {
+                        ended.add(new EndedNode(new NodeName(node), code.longValue(), restart, lines));
+                    }
+                }
+            }
+        }
+        return ended;
+    }
+}

@@ -1,0 +1,61 @@
+package io.ordeal.harness.run;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the lines of a log that say why a process ended. These are the first errors, not the last lines: a crash report or a stack trace
+ * follows the cause.
+ */
+final class ErrorLines {
+
+    private static final int LINES = 3;
+    private static final int WIDTH = 300;
+
+    /** The colors of a terminal, and other characters that cannot be printed. */
+    private static final Pattern CONTROL = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]|[\\p{Cntrl}&&[^\\t]]");
+
+    /** A word for an error that is no part of an option or a path; the name of an exception; the levels of glog and of MongoDB. */
+    private static final Predicate<String> ERROR = Pattern.compile(
+                    "(?<![\\w/.+-])(?i:error|fatal|panic(ked)?|severe|crit(ical)?|emerg|exception|corrupt(ed|ion)?|unrecoverable"
+                            + "|assertion|segmentation fault)(?![\\w/=-])"
+                            + "|[A-Za-z](Exception|Error)(:|$)|^[EF]\\d{4} |\"s\":\"[EF]\"")
+            .asPredicate();
+
+    private static final Predicate<String> FAILURE = Pattern.compile(
+                    "(?i)\\b(fail(ed|ure)|cannot|can't|could not|couldn't|unable|invalid|denied|abort(ed|ing)?|mismatch|no such)\\b")
+            .asPredicate();
+
+    /** Lines of a lower level, the frames of a stack trace, and counts of zero. */
+    private static final Predicate<String> MINOR = Pattern.compile(
+                    "\\b(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING)\\b|(?i:(\\[|level\\W{1,3})(trace|debug|info|note|notice|warn|warning)\\b)"
+                            + "|^[IW]\\d{4} |\"s\":\"[DIW]|^\\s|(?i:\\b(no|0) (error|exception))")
+            .asPredicate();
+
+    private ErrorLines() {}
+
+    /** Returns the first lines that look like an error; the last lines if none does. */
+    static List<String> of(List<String> output) {
+        List<String> lines = output.stream()
+                .map(line -> CONTROL.matcher(line).replaceAll(""))
+                .filter(line -> !line.isBlank())
+                .toList();
+        return List.of(ERROR.and(MINOR.negate()), FAILURE.and(MINOR.negate()), ERROR).stream()
+                .map(kind -> shown(lines.stream().filter(kind).toList()))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElseGet(() -> shown(lines.subList(Math.max(0, lines.size() - LINES), lines.size())));
+    }
+
+    private static List<String> shown(List<String> lines) {
+        return lines.stream()
+                .map(String::strip)
+                .map(line -> line.codePointCount(0, line.length()) > WIDTH
+                        ? line.substring(0, line.offsetByCodePoints(0, WIDTH)) + "…"
+                        : line)
+                .distinct()
+                .limit(LINES)
+                .toList();
+    }
+}

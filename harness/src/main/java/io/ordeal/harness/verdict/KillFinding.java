@@ -1,0 +1,83 @@
+package io.ordeal.harness.verdict;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.harness.plan.Count;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.histories.op.History;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.KillMode;
+import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.fault.PowerFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Says whether the kills of a run could lose anything. The verdict of the run does not depend on it. */
+public final class KillFinding {
+
+    public static final String NAME = "power";
+
+    /** A summary names this many files, and counts the others. */
+    private static final int NAMED = 3;
+
+    private KillFinding() {}
+
+    /** Returns the finding; empty if the run has killed no node and its plan does not ask for strict names. */
+    static Optional<Finding> of(TestPlan plan, History history) {
+        var kills = new ArrayList<NodeEffect>();
+        NemesisEvent.forEach(history.events(), (event, _) -> {
+            if (event.fault() instanceof Fault.Kill) {
+                event.effects().stream()
+                        .filter(effect ->
+                                effect.tookEffect() || effect.powerFailure().isPresent())
+                        .forEach(kills::add);
+            }
+        });
+        if (kills.isEmpty()) {
+            return plan.strictNames()
+                    ? Optional.of(told("no node was killed, so strict names had no effect"))
+                    : Optional.empty();
+        }
+        if (!plan.kills().isPowerFailure()) {
+            return Optional.of(told("kills could lose nothing: only processes ended; "
+                    + (plan.definition().isEmpty() && TestPlan.isBundled(plan.system())
+                            ? "the disks of this system cannot fail"
+                            : "disk faults make them power failures")));
+        }
+        Optional<String> why = kills.stream()
+                .flatMap(effect -> effect.whyNoPowerFailure().stream())
+                .findFirst();
+        return Optional.of(why.map(reason -> doubted("kills could lose nothing: " + reason))
+                .orElseGet(() -> powerFailures(plan.kills(), kills)));
+    }
+
+    private static Finding powerFailures(KillMode mode, List<NodeEffect> kills) {
+        String summary = "kills were power failures%s; %s of %s lost something that was not synced"
+                .formatted(
+                        mode == KillMode.STRICT_NAMES ? " with strict names" : "",
+                        kills.stream().filter(NodeEffect::hasLostData).count(),
+                        kills.size());
+        List<String> unseen = kills.stream()
+                .flatMap(effect -> effect.powerFailure().map(PowerFailure::unseen).orElse(List.of()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (unseen.isEmpty()) {
+            return told(summary);
+        }
+        String more = unseen.size() > NAMED ? " and " + Count.of(unseen.size() - NAMED, "other file") : "";
+        return doubted("kills could lose nothing of %s%s, whose writes Ordeal does not see; otherwise %s"
+                .formatted(unseen.stream().limit(NAMED).collect(joining(", ")), more, summary));
+    }
+
+    private static Finding told(String summary) {
+        return new Finding(NAME, Verdict.VALID, summary, Optional.empty(), false);
+    }
+
+    /** The run should have tested more than it could. */
+    private static Finding doubted(String summary) {
+        return new Finding(NAME, Verdict.UNKNOWN, summary).notRequired();
+    }
+}

@@ -1,0 +1,143 @@
+package io.ordeal.harness.verdict;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.UserTest;
+import io.ordeal.harness.run.EndedNode;
+import io.ordeal.harness.run.PressureSample;
+import io.ordeal.histories.op.History;
+import io.ordeal.nemesis.cluster.NodeMonitor.CpuSample;
+import io.ordeal.nemesis.cluster.NodeMonitor.CpuTime;
+import io.ordeal.nemesis.topology.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides whether the host or the harness, and not the store, may have kept clients from being served. */
+final class Overload {
+
+    /** If the harness itself was not scheduled for this part of the limit of recovery, an outage proves nothing. */
+    private static final int LAG_PART = 10;
+
+    /** The same if nodes were starved for this part of the outage. */
+    private static final int STARVED_PART = 3;
+
+    private final TestPlan plan;
+    private final History history;
+    private final List<PressureSample> samples;
+    private final List<EndedNode> ended;
+
+    Overload(TestPlan plan, History history) {
+        this.plan = plan;
+        this.history = history;
+        this.samples = PressureSample.in(history.events());
+        this.ended = EndedNode.in(history.events());
+    }
+
+    /**
+     * Returns a finding on clients that were not served between two times.
+     *
+     * @param lag how long the harness itself was not scheduled
+     */
+    Finding outage(String checker, String what, long from, long until, Duration lag) {
+        Optional<String> excuse = killedFromOutside()
+                .or(() -> starvation(from, until).filter(_ -> ended.isEmpty()))
+                .or(() -> lateness(lag))
+                .or(() -> ShortTimeout.between(plan, history, from, until).filter(_ -> ended.isEmpty()));
+        if (excuse.isPresent()) {
+            return new Finding(checker, Verdict.UNKNOWN, what + "; but " + excuse.get());
+        }
+        boolean isSaturated = isLong(
+                time(
+                        samples.stream()
+                                .filter(sample -> isSaturated(sample.use()))
+                                .toList(),
+                        from,
+                        until),
+                from,
+                until);
+        return new Finding(
+                checker,
+                Verdict.INVALID,
+                what + (isSaturated ? "; the nodes themselves kept the processors of the host busy" : ""));
+    }
+
+    private Optional<String> killedFromOutside() {
+        return ended.isEmpty() || !ended.stream().allMatch(Restarts::isEndedByHost)
+                ? Optional.empty()
+                : Optional.of("the host may have ended "
+                        + ended.stream().map(node -> node.node().value()).collect(joining(" ")));
+    }
+
+    private Optional<String> lateness(Duration lag) {
+        return lag.isPositive() && lag.multipliedBy(LAG_PART).compareTo(plan.recoveryLimit()) >= 0
+                ? Optional.of(String.format(
+                        Locale.ROOT,
+                        "this machine is overloaded: the harness itself was not scheduled for %.1f s",
+                        lag.toMillis() / 1000.0))
+                : Optional.empty();
+    }
+
+    /** Says which nodes were starved during the run; empty if none was for long. */
+    Optional<String> starvation() {
+        return starvation(
+                0, history.events().isEmpty() ? 0 : history.events().getLast().time());
+    }
+
+    /** The same between two times. */
+    Optional<String> starvation(long from, long until) {
+        List<PressureSample> starving = samples.stream()
+                .filter(sample -> sample.until() > from && sample.from() < until)
+                .filter(sample -> !starved(sample.use()).isEmpty())
+                .toList();
+        long time = time(starving, from, until);
+        if (!isLong(time, from, until)) {
+            return Optional.empty();
+        }
+        String nodes = starving.stream()
+                .flatMap(sample -> starved(sample.use()).stream())
+                .distinct()
+                .sorted()
+                .map(NodeName::value)
+                .collect(joining(" "));
+        return Optional.of(String.format(
+                Locale.ROOT,
+                "the host is overloaded: %s mostly waited for a processor during %.1f of %.1f s. Stop other jobs on the host, or %s",
+                nodes,
+                time / 1e9,
+                (until - from) / 1e9,
+                UserTest.of(plan).isPresent() ? "use fewer nodes or a lower rate(…)" : "lower --nodes or --rate"));
+    }
+
+    private static boolean isLong(long time, long from, long until) {
+        return time > 0 && time * STARVED_PART >= until - from;
+    }
+
+    private static long time(List<PressureSample> samples, long from, long until) {
+        return samples.stream()
+                .mapToLong(sample -> Math.max(0, Math.min(sample.until(), until) - Math.max(sample.from(), from)))
+                .sum();
+    }
+
+    /**
+     * Returns the nodes that waited at least half of the time, and got less than half of a processor. Nodes that spin wait, too, but only for each
+     * other: they get most of what the host has.
+     */
+    private static List<NodeName> starved(CpuSample use) {
+        return use.nodes().entrySet().stream()
+                .filter(node -> !isSaturated(use)
+                        && PressureSample.hasWaited(node.getValue(), use.interval())
+                        && node.getValue().ran().multipliedBy(2).compareTo(use.interval()) < 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns whether the nodes together got two thirds of all processors. */
+    private static boolean isSaturated(CpuSample use) {
+        Duration ran = use.nodes().values().stream().map(CpuTime::ran).reduce(Duration.ZERO, Duration::plus);
+        return ran.multipliedBy(3).compareTo(use.interval().multipliedBy(2L * use.processors())) >= 0;
+    }
+}

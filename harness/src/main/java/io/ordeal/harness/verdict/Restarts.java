@@ -1,0 +1,176 @@
+package io.ordeal.harness.verdict;
+
+import io.ordeal.harness.events.FaultWindow;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.EndedNode;
+import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.histories.audit.OperationTime;
+import io.ordeal.histories.op.History;
+import io.ordeal.histories.op.Outcome;
+import io.ordeal.nemesis.fault.DiskFault;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.topology.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Judges a node whose process had ended by itself when the run was over. */
+final class Restarts {
+
+    static final String NAME = "restart";
+
+    /** The exit code after SIGKILL, by which Linux ends a process when memory runs out. */
+    private static final long KILLED = 137;
+
+    private static final String DISK_FULL = "No space left on device";
+
+    private final TestPlan plan;
+    private final History history;
+    private final EndedNode ended;
+    private final NodeName node;
+
+    /** The faults that were aimed at the node and took effect, in order. */
+    private final List<FaultWindow> faults;
+
+    /** The last fault that ended its process. */
+    private final Optional<FaultWindow> cause;
+
+    /** When it was started after that. */
+    private final List<Long> starts = new ArrayList<>();
+
+    private Restarts(TestPlan plan, History history, EndedNode ended) {
+        this.plan = plan;
+        this.history = history;
+        this.ended = ended;
+        this.node = ended.node();
+        this.faults = FaultWindow.in(history.events()).stream()
+                .filter(fault -> fault.injection().affected().contains(node) || isFailedUpgrade(fault))
+                .toList();
+        this.cause = faults.stream()
+                .filter(fault -> fault.isKill() || fault.injection().fault() instanceof Fault.Upgrade)
+                .reduce((_, later) -> later);
+        long since = cause.map(FaultWindow::from).orElse(0L);
+        NemesisEvent.forEach(history.events(), (event, time) -> {
+            if (event.fault() instanceof Fault.Start
+                    && !event.ended()
+                    && event.nodes().contains(node)
+                    && time >= since) {
+                starts.add(time);
+            }
+        });
+    }
+
+    private boolean isFailedUpgrade(FaultWindow fault) {
+        return fault.injection().fault() instanceof Fault.Upgrade
+                && fault.injection().effect(node).flatMap(NodeEffect::failure).isPresent();
+    }
+
+    /** Returns a finding for each such node. */
+    static List<Finding> findings(TestPlan plan, History history) {
+        return EndedNode.in(history.events()).stream()
+                .map(ended -> new Restarts(plan, history, ended).finding())
+                .toList();
+    }
+
+    /** Returns whether the host may have ended a process: all faults are healed, so that Ordeal has neither killed it nor filled its disk. */
+    static boolean isEndedByHost(EndedNode ended) {
+        return ended.exitCode() == KILLED || ended.errors().stream().anyMatch(line -> line.contains(DISK_FULL));
+    }
+
+    /** Only a node that does not start without any fault is wrong for certain. Some stores end on purpose, and rely on being started again. */
+    private Finding finding() {
+        String once = node + " ended by itself" + lastAnswer(0);
+        return switch (ended.restart()) {
+            case RUNS -> note(once + ", and kept running when it was started after the run");
+            case IMPOSSIBLE -> note(once + ", and so did its container, which cannot be started again");
+            case ENDED ->
+                doubt().map(why -> note(atEachStart() + "; " + why))
+                        .orElseGet(() -> new Finding(NAME, Verdict.INVALID, atEachStart() + details()));
+        };
+    }
+
+    private Finding note(String what) {
+        return new Finding(NAME, Verdict.UNKNOWN, what + details()).notRequired();
+    }
+
+    private String atEachStart() {
+        String answer = lastAnswer(cause.isEmpty() || starts.isEmpty() ? 0 : starts.getFirst());
+        return cause.isEmpty() || !answer.isEmpty()
+                ? node + " ended by itself" + answer + ", and again at each start since"
+                : node + " has ended at each of its starts since " + text(cause.get());
+    }
+
+    private String text(FaultWindow fault) {
+        String at = " at " + OperationTime.seconds(fault.from());
+        return switch (fault.injection().fault()) {
+            case Fault.Terminate _ -> "it was terminated" + at;
+            case Fault.Upgrade _ -> "the upgrade" + at;
+            default ->
+                fault.injection()
+                        .effect(node)
+                        .flatMap(NodeEffect::powerFailure)
+                        .map(failure -> "the power failure" + at + ", which " + failure.effect())
+                        .orElse("the kill" + at + ", which was no power failure");
+        };
+    }
+
+    /** Says when the node last served a client; nothing if it has served none since a time. */
+    private String lastAnswer(long since) {
+        OptionalLong last = lastAnswer();
+        return last.isPresent() && last.getAsLong() > since
+                ? " after its last answer at " + OperationTime.seconds(last.getAsLong())
+                : "";
+    }
+
+    private OptionalLong lastAnswer() {
+        return history.operations().stream()
+                .filter(operation -> operation.outcome() == Outcome.OK)
+                .filter(operation -> history.responder(operation)
+                        .filter(responder -> responder.node().equals(node.value()))
+                        .isPresent())
+                .mapToLong(operation -> operation.completion().orElseThrow().time())
+                .max();
+    }
+
+    /** Returns why the store may not be at fault. */
+    private Optional<String> doubt() {
+        if (isEndedByHost(ended)) {
+            return Optional.of(
+                    "the host may have run out of " + (ended.exitCode() == KILLED ? "memory" : "disk space"));
+        }
+        if (plan.schedule().heals().contains(new Fault.RestoreMembers())) {
+            return Optional.of("it may have been removed from the cluster");
+        }
+        return faults.stream()
+                .filter(this::mayHaveDamagedFiles)
+                .reduce((_, later) -> later)
+                .map(fault -> "a store may refuse to start on a disk that has failed ('%s' at %s)"
+                        .formatted(fault.injection().fault().text(), OperationTime.seconds(fault.from())));
+    }
+
+    /** A node that has started and served since a fault of its disk has accepted its files. */
+    private boolean mayHaveDamagedFiles(FaultWindow fault) {
+        if (!(fault.injection().fault() instanceof Fault.FailDisks(var _, DiskFault disk))
+                || disk instanceof DiskFault.Slow
+                || disk instanceof DiskFault.Full) {
+            return false;
+        }
+        long over = fault.until().orElse(Long.MAX_VALUE);
+        long answered = lastAnswer().orElse(0);
+        return faults.stream()
+                .noneMatch(kill ->
+                        kill.isKill() && kill.from() > over && kill.injected().orElse(Long.MAX_VALUE) < answered);
+    }
+
+    private String details() {
+        String log = "nodes/" + node + "/server.log";
+        return ". Its exit code is %s, and %s"
+                .formatted(
+                        ended.exitCode(),
+                        ended.errors().isEmpty()
+                                ? log + " is empty"
+                                : log + " says: " + String.join(" | ", ended.errors()));
+    }
+}
