@@ -43,7 +43,14 @@ static void all_synced(void) {
     if (disk != NULL) {
         sigset_t former;
         lock(&former);
-        memset(disk->file, 0, sizeof disk->file);
+        for (int i = 0; i < FILES; i++) {
+            struct file *file = &disk->file[i];
+            if (file->tracking == BY_PAGES) {
+                file->inode = 0;
+            } else {
+                file->tracking = UNSEEN; // its shadow is out of date
+            }
+        }
         disk->pages = 0;
         names_synced();
         unlock(&former);
@@ -74,10 +81,12 @@ static void see(const struct iocb *request) {
     lock(&former);
     struct file *file = find_file(state.st_ino);
     if (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC) {
-        if (file != NULL) {
-            synced(file, state.st_size, file->unsynced, disk->time);
+        struct sync sync = begin_sync(&state, 0, NOWHERE);
+        if (has_shadow(state.st_ino)) {
+            copy_to_shadow(&state, (struct source){descriptor, NULL}, 0, NOWHERE);
         }
-        keep_created(state.st_ino);
+        synced(&sync);
+        names_synced();
     } else if (file != NULL && (operation == IOCB_CMD_PWRITE || operation == IOCB_CMD_PWRITEV)) {
         write_unseen(&state);
     }
@@ -140,6 +149,10 @@ long syscall(long number, ...) {
             return fsync((int) words[0]);
         case SYS_fdatasync:
             return fdatasync((int) words[0]);
+        case SYS_msync:
+            return msync((void *) words[0], words[1], (int) words[2]);
+        case SYS_renameat2:
+            return renameat2((int) words[0], (char *) words[1], (int) words[2], (char *) words[3], words[4]);
         case SYS_syncfs:
             return syncfs((int) words[0]);
         case SYS_io_submit:
@@ -151,6 +164,19 @@ long syscall(long number, ...) {
             break;
     }
     return kernel(number, words[0], words[1], words[2], words[3], words[4], words[5]);
+}
+
+// A stream writes unseen, so that it is not known what it syncs with each write.
+FILE *fdopen(int descriptor, const char *mode) {
+    struct stat64 state;
+    if (is_ours(descriptor, &state) && true_fcntl(descriptor, F_GETFL) & O_DSYNC) {
+        sigset_t former;
+        lock(&former);
+        write_unseen(&state);
+        unlock(&former);
+    }
+    FILE *(*next)(int, const char *) = dlsym(RTLD_NEXT, "fdopen");
+    return next(descriptor, mode);
 }
 
 // Writes that are synced one by one.

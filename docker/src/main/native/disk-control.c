@@ -44,93 +44,13 @@ static int fail_with(const char *what) {
     exit(1);
 }
 
-// The range of the unsynced bytes of a file that a power failure loses.
-struct loss {
-    int64_t from;
-    int64_t to;
-};
-
-static void restore_page(int descriptor, uint32_t index, int64_t length, struct loss loss) {
-    static const char zeros[PAGE];
-    const struct page *page = &disk->page[index];
-    const char *bytes = page->zero ? zeros : disk->bytes[index];
-    int64_t from = page->number * PAGE;
-    int64_t to = from + PAGE < length ? from + PAGE : length;
-    if (!page->lost) {
-        from = from > loss.from ? from : loss.from;
-        to = to < loss.to ? to : loss.to;
-    }
-    if (from < to && pwrite(descriptor, bytes + from % PAGE, to - from, from) < 0) {
-        fail_with("a synced page cannot be restored");
-    }
-}
-
-static void drop_end(int descriptor, const struct file *file, struct loss loss) {
-    struct stat state;
-    if (fstat(descriptor, &state) != 0) {
-        fail_with("a file cannot be read");
-    }
-    int64_t length = file->synced;
-    if (file->lost == NOWHERE && loss.from > file->synced && loss.from < state.st_size) {
-        length = loss.from;
-    } else if (file->lost == NOWHERE && loss.to < state.st_size) {
-        length = state.st_size;
-        int64_t from = loss.from > file->synced ? loss.from : file->synced;
-        if (from < loss.to && fallocate(descriptor, FALLOC_FL_ZERO_RANGE, from, loss.to - from) != 0) {
-            fail_with("a file cannot be overwritten with zeros");
-        }
-    }
-    if (ftruncate(descriptor, length) != 0) {
-        fail_with("a file cannot be truncated");
-    }
-}
-
-static void drop_writes(const char *name, const struct file *file, struct loss loss) {
-    char *path = path_of(folder, name, "");
-    int descriptor = open(path, O_WRONLY);
-    if (descriptor < 0) {
-        fail_with(path);
-    }
-    drop_end(descriptor, file, loss);
-    for (uint32_t i = 0; i < disk->pages; i++) {
-        if (disk->page[i].inode == file->inode) {
-            restore_page(descriptor, i, file->synced, loss);
-        }
-    }
-    close(descriptor);
-    free(path);
-}
-
-static void undo_renames(void) {
-    while (disk->changes > 0) {
-        const struct change *change = &disk->change[--disk->changes];
-        char *name = path_of(folder, change->name, "");
-        char *other = path_of(change->kind == DELETED ? backup : folder, change->other, "");
-        if ((change->kind == CREATED ? unlink(name) : rename(other, name)) != 0 && errno != ENOENT) {
-            fail_with(name);
-        }
-        free(name);
-        free(other);
-    }
-}
-
-static const struct file *file_of(const char *name) {
-    char *path = path_of(folder, name, "");
-    struct stat state;
-    const struct file *found = NULL;
-    for (int i = 0; i < FILES && stat(path, &state) == 0 && found == NULL; i++) {
-        found = disk->file[i].inode == state.st_ino ? &disk->file[i] : NULL;
-    }
-    free(path);
-    return found;
-}
-
 static void visit_all(const char *parent, const char *prefix, void (*visit)(const char *)) {
     char *path = path_of(parent, prefix, "");
     DIR *all = opendir(path);
     free(path);
     for (struct dirent *entry; all != NULL && (entry = readdir(all)) != NULL;) {
-        if (entry->d_name[0] != '.') {
+        const char *own = entry->d_name;
+        if (strcmp(own, ".") != 0 && strcmp(own, "..") != 0 && strcmp(own, BACKUP) != 0 && strcmp(own, COPIES) != 0) {
             char *name = *prefix == 0 ? path_of("", entry->d_name, "") + 1 : path_of(prefix, entry->d_name, "");
             char *whole = path_of(parent, name, "");
             struct stat state;
@@ -151,16 +71,6 @@ static void visit_all(const char *parent, const char *prefix, void (*visit)(cons
 // Visits the names of all files in a folder and those in it, relative to it.
 static void each(const char *parent, void (*visit)(const char *)) {
     visit_all(parent, "", visit);
-}
-
-static const struct file *torn;
-static struct loss tear;
-
-static void drop_writes_of(const char *name) {
-    const struct file *file = file_of(name);
-    if (file != NULL && !file->mapped) {
-        drop_writes(name, file, file == torn ? tear : (struct loss){0, NOWHERE});
-    }
 }
 
 static void drop(const char *name) {
@@ -195,55 +105,7 @@ static int64_t end_of(int descriptor) {
     return 0;
 }
 
-static int64_t torn_end;
-
-static void find_torn_end(const char *name) {
-    if (file_of(name) == torn) {
-        char *path = path_of(folder, name, "");
-        int descriptor = open(path, O_RDONLY);
-        torn_end = descriptor < 0 ? 0 : end_of(descriptor);
-        close(descriptor);
-        free(path);
-    }
-}
-
-// Loses a part of the last write; returns how many bytes of it are on the disk. Zeros at the end of a file are
-// preallocated space: nothing would be lost if only these were.
-static int64_t tear_last(void) {
-    each(folder, find_torn_end);
-    int64_t written = torn_end - torn->low;
-    written = written < 0 ? 0 : written < torn->unsynced ? written : torn->unsynced;
-    int64_t whole = (int64_t) random_below(written + 1);
-    // Programs expect the end of a file to be missing, but not all survive a hole before it.
-    if (is_strict && random_below(3) == 0) {
-        tear = (struct loss){torn->low, torn->low + written - whole};
-        return torn->unsynced - written + whole;
-    }
-    tear = (struct loss){torn->low + whole, NOWHERE};
-    return whole;
-}
-
-// Loses what was not synced. A part of the last write may be on the disk, unless names have changed more than once.
-static void power_failure(void) {
-    int64_t unsynced = 0;
-    for (int i = 0; i < FILES; i++) {
-        const struct file *file = &disk->file[i];
-        if (file->inode != 0 && !file->mapped && file->unsynced > 0) {
-            unsynced += file->unsynced;
-            torn = torn == NULL || file->touched > torn->touched ? file : torn;
-        }
-    }
-    int64_t kept = 0;
-    if (torn != NULL && disk->changes <= 1 && torn->low != NOWHERE && random_below(2) == 0) {
-        kept = tear_last();
-    } else {
-        torn = NULL;
-        undo_renames();
-    }
-    each(folder, drop_writes_of);
-    mark_all_synced();
-    printf("%lld of %lld unsynced bytes lost\n", (long long) (unsynced - kept), (long long) unsynced);
-}
+#include "disk-loss.h"
 
 static void copy(const char *from, const char *to) {
     int in = open(from, O_RDONLY);

@@ -4,10 +4,10 @@
 //
 //   ORDEAL_DISK=memory:folder:backup    (backup is a folder for deleted files, on the same file system)
 //
-// Where process 1 keeps the memory, it works in every program; otherwise only in java. What is written unseen, by streams of
-// the C library or through mapped memory, counts as synced, so that nothing is lost that a disk would keep.
+// Where process 1 keeps the memory, it works in every program; otherwise only in java. What is overwritten unseen counts as
+// synced, so that nothing is lost that a disk would keep.
 #define _GNU_SOURCE
-#include "unsynced.h"
+#include "disk-mapped.h"
 
 #include <dlfcn.h>
 #include <errno.h>
@@ -15,6 +15,7 @@
 #include <signal.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <sys/random.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <time.h>
@@ -57,7 +58,7 @@ __attribute__((constructor)) static void begin(void) {
     true_close = dlsym(RTLD_NEXT, "close");
     true_fcntl = dlsym(RTLD_NEXT, "fcntl");
     const char *where = getenv("ORDEAL_DISK");
-    char memory[NAME];
+    char memory[128];
     if (where == NULL || sscanf(where, "%127[^:]:%4095[^:]:%4095s", memory, folder, backup) != 3) {
         return;
     }
@@ -67,7 +68,11 @@ __attribute__((constructor)) static void begin(void) {
         if (realpath(folder, resolved) != NULL) {
             strcpy(folder, resolved);
         }
+        kernel(SYS_getrandom, &program, 3L, (long) GRND_NONBLOCK);
         disk = map_disk(memory, 0);
+        if (disk != NULL && disk->folder[0] == 0) {
+            memcpy(disk->folder, folder, strnlen(folder, NAME - 1));
+        }
     }
 }
 
@@ -186,6 +191,8 @@ static size_t admitted(size_t bytes) {
     return atomic_exchange(&disk->torn, 1) ? 0 : bytes / 2;
 }
 
+#include "disk-sync.h"
+
 // One write of a file of ours. `offset` is negative for the current position.
 struct request {
     int descriptor;
@@ -205,29 +212,21 @@ static ssize_t perform(const struct request *request) {
     sigset_t former;
     lock(&former);
     ssize_t written = -1;
+    struct flush flush = {.is_ours = true, .source = {request->descriptor, NULL}};
+    int flags = true_fcntl(request->descriptor, F_GETFL);
     size_t fit = admitted(request->count);
     if (fit > 0 || request->count == 0) {
-        struct stat64 state;
-        fstat64(request->descriptor, &state);
-        int flags = true_fcntl(request->descriptor, F_GETFL);
-        off64_t offset = offset_of(request, &state, flags);
-        touch(request->descriptor, &state, offset, offset + (int64_t) fit);
+        fstat64(request->descriptor, &flush.state);
+        flush.from = offset_of(request, &flush.state, flags);
+        touch(request->descriptor, &flush.state, flush.from, flush.from + (int64_t) fit);
         written = request->offset >= 0
                 ? kernel(SYS_pwrite64, request->descriptor, request->bytes, fit, request->offset)
                 : true_write(request->descriptor, request->bytes, fit);
-        if (written > 0) {
-            struct file *file = file_of(state.st_ino, state.st_size);
-            file->unsynced += written;
-            atomic_fetch_add(&disk->writes, 1);
-            if (flags & O_DSYNC) {
-                fstat64(request->descriptor, &state);
-                synced(file, state.st_size, file->unsynced, disk->time);
-                keep_created(state.st_ino);
-            }
-        }
+        atomic_fetch_add(&disk->writes, written > 0);
     }
     unlock(&former);
-    return written;
+    flush.to = flush.from + written;
+    return written > 0 && flags & O_DSYNC && perform_flush(&flush) != 0 ? -1 : written;
 }
 
 ssize_t pwrite64(int descriptor, const void *bytes, size_t count, off64_t offset) {
@@ -273,6 +272,19 @@ ssize_t pwritev64(int descriptor, const struct iovec *pieces, int count, off64_t
                                                       : kernel(SYS_pwritev, descriptor, pieces, count, offset, 0L);
 }
 
+// Notes the new length of a file that had this state. Needs the lock.
+static void resized(int descriptor, const struct stat64 *before) {
+    struct stat64 state;
+    if (fstat64(descriptor, &state) != 0 || state.st_size == before->st_size) {
+        return;
+    }
+    if (has_shadow(state.st_ino)) { // counts as synced at once
+        copy_to_shadow(&state, (struct source){descriptor, NULL}, 0, 0);
+    } else if (state.st_size > before->st_size) {
+        extended(before, state.st_size);
+    }
+}
+
 int ftruncate64(int descriptor, off64_t length) {
     struct stat64 state;
     if (!is_ours(descriptor, &state)) {
@@ -280,184 +292,67 @@ int ftruncate64(int descriptor, off64_t length) {
     }
     sigset_t former;
     lock(&former);
-    touch(descriptor, &state, length, NOWHERE);
+    fstat64(descriptor, &state);
+    if (length >= 0 && length < state.st_size && (true_fcntl(descriptor, F_GETFL) & O_ACCMODE) != O_RDONLY) {
+        shorten(descriptor, &state, length);
+    }
     int result = (int) kernel(SYS_ftruncate, descriptor, length);
+    if (result == 0) {
+        resized(descriptor, &state);
+    }
     unlock(&former);
     return result;
 }
 
-// Written through memory from now on, of which nothing is seen.
+// Only the length is noted: bytes that are zeroed or removed count as synced.
+int fallocate64(int descriptor, int mode, off64_t offset, off64_t length) {
+    struct stat64 state;
+    if (!is_ours(descriptor, &state)) {
+        return (int) kernel(SYS_fallocate, descriptor, mode, offset, length);
+    }
+    sigset_t former;
+    lock(&former);
+    fstat64(descriptor, &state);
+    int result = (int) kernel(SYS_fallocate, descriptor, mode, offset, length);
+    if (result == 0) {
+        resized(descriptor, &state);
+    }
+    unlock(&former);
+    return result;
+}
+
+int posix_fallocate64(int descriptor, off64_t offset, off64_t length) {
+    int (*next)(int, off64_t, off64_t) = dlsym(RTLD_NEXT, "posix_fallocate64");
+    return fallocate64(descriptor, 0, offset, length) == 0 ? 0 : next(descriptor, offset, length);
+}
+
+int truncate64(const char *path, off64_t length) {
+    char name[NAME];
+    if (!find_name(AT_FDCWD, path, name)) {
+        return (int) kernel(SYS_truncate, path, length);
+    }
+    int descriptor = open64(path, O_WRONLY | O_CLOEXEC);
+    int result = descriptor < 0 ? -1 : ftruncate64(descriptor, length);
+    int cause = errno;
+    close(descriptor);
+    errno = cause;
+    return result;
+}
+
 void *mmap64(void *address, size_t length, int protection, int flags, int descriptor, off64_t offset) {
     struct stat64 state;
     if (protection & PROT_WRITE && flags & MAP_SHARED && is_ours(descriptor, &state)) {
         sigset_t former;
         lock(&former);
-        write_unseen(&state);
+        fstat64(descriptor, &state);
+        begin_shadow(descriptor, &state);
+        atomic_fetch_add(&disk->writes, 1);
         unlock(&former);
     }
     return (void *) kernel(SYS_mmap, address, length, protection, flags, descriptor, offset);
 }
 
-static void delay(void) {
-    int64_t nanos = atomic_load(&disk->slow);
-    if (nanos > 0) {
-        // Counted first: a repair in the meantime ends the fault, and nothing may be counted after it.
-        atomic_fetch_add(&disk->slow_syncs, 1);
-        struct timespec time = {nanos / 1000000000, nanos % 1000000000};
-        kernel(SYS_clock_nanosleep, CLOCK_MONOTONIC, 0, &time, NULL);
-    }
-}
-
-// Also called for descriptors that were opened unseen, since their file may have been written through another one.
-static int sync_by(long call, int descriptor) {
-    struct stat64 state;
-    if (disk == NULL || fstat64(descriptor, &state) != 0) {
-        return (int) kernel(call, descriptor);
-    }
-    bool ours = is_ours(descriptor, &state);
-    if (ours) {
-        delay();
-    }
-    sigset_t former;
-    lock(&former); // what other threads write from now on may not be synced
-    fstat64(descriptor, &state);
-    int64_t length = state.st_size;
-    uint64_t time = disk->time;
-    struct file *file = find_file(state.st_ino);
-    int64_t bytes = file == NULL ? 0 : file->unsynced;
-    unlock(&former);
-    int result = ours && atomic_load(&disk->failing) ? fail(EIO, &disk->failed_syncs) : (int) kernel(call, descriptor);
-    lock(&former);
-    file = find_file(state.st_ino);
-    if (file != NULL && result == 0) {
-        fstat64(descriptor, &state); // others may have truncated it
-        synced(file, length < state.st_size ? length : state.st_size, bytes, time);
-    } else if (file != NULL) {
-        lost(file);
-    }
-    if (result == 0) {
-        keep_created(state.st_ino);
-        if (ours && S_ISDIR(state.st_mode)) {
-            names_synced();
-        }
-    }
-    unlock(&former);
-    return result;
-}
-
-int fsync(int descriptor) {
-    return sync_by(SYS_fsync, descriptor);
-}
-
-int fdatasync(int descriptor) {
-    return sync_by(SYS_fdatasync, descriptor);
-}
-
-static int open_ours(int at, const char *path, const char *name, int flags, mode_t mode) {
-    sigset_t former;
-    lock(&former);
-    struct stat64 state;
-    bool writes = (flags & O_ACCMODE) != O_RDONLY;
-    bool creates = flags & O_CREAT && fstatat64(at, path, &state, 0) != 0;
-    int descriptor = (int) kernel(SYS_openat, at, path, writes ? flags & ~O_TRUNC : flags, mode);
-    if (descriptor >= 0 && descriptor < DESCRIPTORS && fstat64(descriptor, &state) == 0) {
-        inode_of[descriptor] = state.st_ino;
-        if (creates) {
-            forget(state.st_ino);
-            file_of(state.st_ino, 0);
-            change(CREATED, name)->inode = state.st_ino;
-            disk->changes++;
-        }
-    }
-    unlock(&former);
-    if (descriptor >= 0 && writes && flags & O_TRUNC && ftruncate64(descriptor, 0) != 0) {
-        close(descriptor);
-        return -1;
-    }
-    return descriptor;
-}
-
-int openat64(int at, const char *path, int flags, ...) {
-    va_list more;
-    va_start(more, flags);
-    mode_t mode = flags & (O_CREAT | __O_TMPFILE) ? va_arg(more, mode_t) : 0;
-    va_end(more);
-    char name[NAME];
-    if (find_name(at, path, name)) {
-        return open_ours(at, path, name, flags, mode);
-    }
-    int descriptor = (int) kernel(SYS_openat, at, path, flags, mode);
-    if (descriptor >= 0 && descriptor < DESCRIPTORS) {
-        inode_of[descriptor] = 0;
-    }
-    return descriptor;
-}
-
-int open64(const char *path, int flags, ...) {
-    va_list more;
-    va_start(more, flags);
-    mode_t mode = flags & (O_CREAT | __O_TMPFILE) ? va_arg(more, mode_t) : 0;
-    va_end(more);
-    return openat64(AT_FDCWD, path, flags, mode);
-}
-
-int close(int descriptor) {
-    if (descriptor >= 0 && descriptor < DESCRIPTORS) {
-        inode_of[descriptor] = 0;
-    }
-    return true_close(descriptor);
-}
-
-int unlinkat(int at, const char *path, int flags) {
-    char name[NAME];
-    char absolute[PATH_MAX];
-    struct stat64 state;
-    if (flags != 0 || !find_name(at, path, name) || !resolve(at, path, absolute)
-            || fstatat64(at, path, &state, AT_SYMLINK_NOFOLLOW) != 0 || !S_ISREG(state.st_mode)) {
-        return (int) kernel(SYS_unlinkat, at, path, flags);
-    }
-    sigset_t former;
-    lock(&former);
-    int result = keep_deleted(absolute, name, rename_path);
-    if (result != 0) { // the deletion counts as synced
-        result = unlink_path(absolute);
-    }
-    unlock(&former);
-    return result;
-}
-
-int unlink(const char *path) {
-    return unlinkat(AT_FDCWD, path, 0);
-}
-
-int renameat(int at, const char *from, int other_at, const char *to) {
-    char name[NAME];
-    char other[NAME];
-    char target[PATH_MAX];
-    struct stat64 state;
-    if (!find_name(at, from, name) || !find_name(other_at, to, other) || !resolve(other_at, to, target)) {
-        return (int) kernel(SYS_renameat, at, from, other_at, to);
-    }
-    sigset_t former;
-    lock(&former);
-    bool exists = lstat64(target, &state) == 0 && S_ISREG(state.st_mode);
-    bool replaces = exists && keep_deleted(target, other, link_path) == 0;
-    int result = (int) kernel(SYS_renameat, at, from, other_at, to);
-    if (result == 0 && exists && !replaces) {
-        // Without the old file the change cannot be undone, and counts as synced.
-    } else if (result == 0) {
-        strcpy(change(RENAMED, name)->other, other);
-        disk->changes++;
-    } else if (replaces) {
-        disk->changes--;
-    }
-    unlock(&former);
-    return result;
-}
-
-int rename(const char *from, const char *to) {
-    return renameat(AT_FDCWD, from, AT_FDCWD, to);
-}
+#include "disk-names.h"
 
 // The same functions under the names by which programs call them that were compiled without _FILE_OFFSET_BITS=64, or with
 // _FORTIFY_SOURCE.
@@ -467,6 +362,9 @@ ssize_t pwrite(int descriptor, const void *bytes, size_t count, off_t offset) __
 ssize_t pwritev(int descriptor, const struct iovec *pieces, int count, off_t offset)
         __attribute__((alias("pwritev64")));
 int ftruncate(int descriptor, off_t length) __attribute__((alias("ftruncate64")));
+int truncate(const char *path, off_t length) __attribute__((alias("truncate64")));
+int fallocate(int descriptor, int mode, off_t offset, off_t length) __attribute__((alias("fallocate64")));
+int posix_fallocate(int descriptor, off_t offset, off_t length) __attribute__((alias("posix_fallocate64")));
 void *mmap(void *address, size_t length, int protection, int flags, int descriptor, off_t offset)
         __attribute__((alias("mmap64")));
 

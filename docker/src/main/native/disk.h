@@ -2,7 +2,8 @@
 // node's folder a power failure would lose, and how the disk fails.
 //
 // Files have the kernel's newest content. Where the disk has older content, it is kept here: pages that were
-// overwritten since they were synced, lengths, and changes of names.
+// overwritten since they were synced, lengths, and changes of names. Of a file that is written through mapped
+// memory, the backup folder has a shadow: a copy of what is on the disk.
 #ifndef ORDEAL_DISK_H
 #define ORDEAL_DISK_H
 
@@ -13,31 +14,44 @@
 #include <stdint.h>
 #include <string.h>
 
+#define SECTOR 512
 #define PAGE 4096
 #define FILES 512
 #define PAGES 4096
 #define CHANGES 256
-#define NAME 128
+#define NAME 512
 #define NOWHERE INT64_MAX
 // The folder for deleted files where the data has a file system to itself.
 #define BACKUP ".ordeal-kept"
+// The path of a shadow, from the backup folder and an inode.
+#define SHADOW "%s/%llu.shadow"
 
-struct file {
-    uint64_t inode;    // 0: free
-    int64_t synced;    // length on the disk
-    int64_t unsynced;  // bytes written since the last sync
-    int64_t low;       // the lowest offset written since the last attempt to sync
-    int64_t lost;      // from this offset on a failed sync has lost data that the kernel takes for synced; or NOWHERE
-    uint64_t touched;  // time of the last write
-    uint64_t mapped;   // whether it is also written unseen, such as through memory; nothing of it is lost then
+// How it is known what the disk has of a file.
+enum tracking {
+    BY_PAGES,   // each write is seen
+    BY_SHADOW,  // only syncs are seen
+    UNSEEN      // not at all, so that nothing of it is lost
 };
 
+struct file {
+    uint64_t inode;     // 0: free
+    int64_t synced;     // length on the disk
+    uint64_t as_of;     // time at which the file had that length
+    int64_t syncing;    // the greatest length that a sync in progress puts on the disk
+    uint64_t began;     // time at which the last sync began
+    int64_t cut;        // the length to which it was truncated since its last sync; or NOWHERE
+    uint64_t cut_at;    // time of that
+    uint64_t touched;   // time of the last write
+    enum tracking tracking;
+};
+
+// The content that a page had before a write. A page that is written during a sync has several; the oldest is on the disk.
 struct page {
     uint64_t inode;    // 0: free
     int64_t number;
-    uint64_t changed;  // time of the first write since its content here was on the disk
+    uint64_t changed;  // time of that write
     uint64_t touched;  // time of the last write
-    uint32_t lost;     // whether a failed sync has lost it
+    int32_t lost;      // the process whose failed sync has lost it; 0 if none has
     uint32_t zero;     // whether all bytes are zero; `bytes` is not set then
 };
 
@@ -45,7 +59,7 @@ enum kind { CREATED, RENAMED, DELETED };
 
 struct change {
     enum kind kind;
-    uint64_t inode;    // of a created file
+    uint64_t inode;    // of a renamed file
     char name[NAME];
     char other[NAME];  // the new name, or the name under which a deleted file is kept
 };
@@ -63,7 +77,8 @@ struct disk {
     _Atomic uint64_t writes;   // counts writes of data, as evidence that they come here
     _Atomic int32_t locked;    // 0, 1 while the mutex is made, 2 from then on
     pthread_mutex_t mutex;     // of all processes that write
-    uint64_t time;             // counts writes
+    uint64_t time;             // counts writes and syncs
+    char folder[NAME];         // as the node's processes see it
     uint32_t kept;             // name of the next deleted file
     uint32_t changes;
     struct change change[CHANGES];

@@ -10,8 +10,14 @@
 #include <sys/stat.h>
 
 static struct disk *disk;
-static bool is_strict; // whether a new file is lost unless its folder is synced, too; most file systems keep it
+static bool is_strict; // for Ordeal's server: only a sync of a folder commits names, and a restart does not repair a failed sync
 static char backup[PATH_MAX];
+static int32_t program; // drawn when it starts, since a new container may give it the same process ID
+
+// Returns a number, not 0, that tells this process from others.
+static int32_t this_process(void) {
+    return (program + getpid()) * 2 + 1;
+}
 
 static int rename_path(const char *from, const char *to) {
     return (int) kernel(SYS_renameat, AT_FDCWD, from, AT_FDCWD, to);
@@ -25,21 +31,24 @@ static int unlink_path(const char *path) {
     return (int) kernel(SYS_unlinkat, AT_FDCWD, path, 0);
 }
 
-// Takes the creation of a file for synced, as most file systems do when they sync the file.
-static void keep_created(uint64_t inode) {
-    for (uint32_t i = 0; i < disk->changes && !is_strict; i++) {
-        if (disk->change[i].kind == CREATED && disk->change[i].inode == inode) {
-            memmove(&disk->change[i], &disk->change[i + 1], (--disk->changes - i) * sizeof(struct change));
-            return;
-        }
-    }
+static void shadow_path(uint64_t inode, char path[PATH_MAX + NAME]) {
+    snprintf(path, PATH_MAX + NAME, SHADOW, backup, (unsigned long long) inode);
+}
+
+// Creates the backup folder. One user may prepare the data for another.
+static bool make_backup(void) {
+    return kernel(SYS_mkdirat, AT_FDCWD, backup, 0700) == 0 && chmod(backup, 0777) == 0;
 }
 
 static void forget(uint64_t inode) {
-    keep_created(inode);
     for (int i = 0; i < FILES; i++) {
         if (disk->file[i].inode == inode) {
             disk->file[i].inode = 0;
+            if (disk->file[i].tracking == BY_SHADOW) {
+                char path[PATH_MAX + NAME];
+                shadow_path(inode, path);
+                unlink_path(path);
+            }
         }
     }
     for (uint32_t i = 0; i < disk->pages; i++) {
@@ -66,28 +75,41 @@ static struct file *file_of(uint64_t inode, int64_t length) {
         return found;
     }
     struct file *oldest = &disk->file[0];
-    for (int i = 0; i < FILES; i++) {
+    for (int i = 0; i < FILES && oldest->inode != 0; i++) {
         struct file *file = &disk->file[i];
-        if (oldest->inode != 0 && (file->inode == 0 || (!file->mapped && file->touched < oldest->touched))) {
+        bool is_older = oldest->tracking != BY_PAGES || file->touched < oldest->touched;
+        if (file->inode == 0 || (file->tracking == BY_PAGES && is_older)) {
             oldest = file;
         }
     }
     if (oldest->inode != 0) {
         forget(oldest->inode);
     }
-    *oldest = (struct file){inode, length, 0, NOWHERE, NOWHERE, ++disk->time, 0};
+    uint64_t now = ++disk->time;
+    *oldest = (struct file){.synced = length, .as_of = now, .cut = NOWHERE, .touched = now};
+    atomic_thread_fence(memory_order_seq_cst);
+    oldest->inode = inode;
     return oldest;
 }
 
-static struct page *page_of(uint64_t inode, int64_t number) {
+// Takes the truncation of a file for synced.
+static void keep_cut(struct file *file) {
+    file->synced = file->cut;
+    file->syncing = file->began > file->cut_at ? file->syncing : 0;
+    file->as_of = file->cut_at;
     for (uint32_t i = 0; i < disk->pages; i++) {
-        if (disk->page[i].inode == inode && disk->page[i].number == number) {
-            return &disk->page[i];
+        struct page *page = &disk->page[i];
+        int64_t left = file->cut - page->number * PAGE;
+        if (page->inode == file->inode && left <= 0) {
+            page->inode = 0;
+        } else if (page->inode == file->inode && left < PAGE) {
+            memset(disk->bytes[i] + left, 0, PAGE - left);
         }
     }
-    return NULL;
+    file->cut = NOWHERE;
 }
 
+// Returns a record for a page. If there are too many, the one that was written longest ago is taken for synced.
 static struct page *free_page(void) {
     struct page *oldest = &disk->page[0];
     for (uint32_t i = 0; i < disk->pages && oldest->inode != 0; i++) {
@@ -95,93 +117,201 @@ static struct page *free_page(void) {
             oldest = &disk->page[i];
         }
     }
-    return disk->pages == PAGES || (disk->pages > 0 && oldest->inode == 0) ? oldest : &disk->page[disk->pages++];
+    if (disk->pages < PAGES && (disk->pages == 0 || oldest->inode != 0)) {
+        return &disk->page[disk->pages++];
+    }
+    struct file *owner = oldest->inode == 0 ? NULL : find_file(oldest->inode);
+    if (owner != NULL && owner->cut < (oldest->number + 1) * PAGE) {
+        keep_cut(owner); // without this page it cannot be undone
+    }
+    oldest->inode = 0;
+    return oldest;
 }
 
-// Saves the synced pages before these bytes are overwritten or truncated. Pages are written back as a whole, which also
+// Records the content of a page; NULL stands for zeros.
+static void add_page(const struct file *file, int64_t number, const char *bytes, uint64_t changed) {
+    static const char zeros[PAGE];
+    struct page *page = free_page();
+    *page = (struct page){0, number, changed, disk->time, 0, bytes == NULL || memcmp(bytes, zeros, PAGE) == 0};
+    if (!page->zero) {
+        memcpy(disk->bytes[page - disk->page], bytes, PAGE);
+    }
+    atomic_thread_fence(memory_order_seq_cst);
+    page->inode = file->inode;
+}
+
+// Returns how much of a file is on the disk, or on its way there.
+static int64_t settled(const struct file *file) {
+    return file->synced > file->syncing ? file->synced : file->syncing;
+}
+
+// Saves the pages before these bytes are overwritten or truncated. Pages are written back as a whole, which also
 // restores what a failed sync has lost of them.
 static void save(int descriptor, struct file *file, int64_t from, int64_t to) {
-    to = to < file->synced ? to : file->synced;
-    for (int64_t number = from / PAGE; number * PAGE < to; number++) {
-        struct page *page = page_of(file->inode, number);
-        if (page == NULL) {
-            static const char zeros[PAGE];
-            char bytes[PAGE] = {0};
-            if (pread(descriptor, bytes, PAGE, number * PAGE) < 0) {
+    static _Alignas(PAGE) char bytes[PAGE]; // aligned for O_DIRECT
+    for (int64_t number = from / PAGE; number * PAGE < to && number * PAGE < settled(file); number++) {
+        bool is_saved = false;
+        for (uint32_t i = 0; i < disk->pages; i++) {
+            struct page *page = &disk->page[i];
+            if (page->inode == file->inode && page->number == number) {
+                page->lost = 0;
+                page->touched = disk->time;
+                is_saved |= page->changed > file->began;
+            }
+        }
+        if (!is_saved) {
+            memset(bytes, 0, PAGE);
+            if (kernel(SYS_pread64, descriptor, bytes, (long) PAGE, number * PAGE) < 0) {
+                file->tracking = UNSEEN;
                 return;
             }
-            page = free_page();
-            page->inode = 0;
-            page->number = number;
-            page->changed = disk->time;
-            page->zero = memcmp(bytes, zeros, PAGE) == 0;
-            if (!page->zero) {
-                memcpy(disk->bytes[page - disk->page], bytes, PAGE);
-            }
-            atomic_thread_fence(memory_order_seq_cst);
-            page->inode = file->inode;
+            add_page(file, number, bytes, disk->time);
         }
-        page->lost = 0;
-        page->touched = disk->time;
     }
 }
 
-static void touch(int descriptor, const struct stat64 *state, int64_t from, int64_t to) {
+// Notes a write before it happens.
+static struct file *touch(int descriptor, const struct stat64 *state, int64_t from, int64_t to) {
     struct file *file = file_of(state->st_ino, state->st_size);
-    if (!file->mapped) {
-        file->touched = ++disk->time;
-        file->low = from < file->low ? from : file->low;
+    file->touched = ++disk->time;
+    if (file->tracking == BY_PAGES) {
         save(descriptor, file, from, to);
+    }
+    return file;
+}
+
+// Notes before it happens that a file gets shorter.
+static void shorten(int descriptor, const struct stat64 *state, int64_t length) {
+    struct file *file = file_of(state->st_ino, state->st_size);
+    file->touched = ++disk->time;
+    if (file->tracking != BY_PAGES || length >= settled(file)) {
+        return;
+    }
+    bool has_earlier = file->cut != NOWHERE && file->cut_at > file->began;
+    int64_t cut = has_earlier && file->cut < length ? file->cut : length;
+    bool is_large = settled(file) - length > (int64_t) PAGES / 4 * PAGE;
+    if (!is_large) {
+        save(descriptor, file, length, state->st_size);
+    }
+    file->cut = cut;
+    file->cut_at = disk->time;
+    if (is_large) {
+        keep_cut(file);
+    }
+}
+
+// Notes that a file was extended without a write. That counts as synced at once.
+static void extended(const struct stat64 *state, int64_t length) {
+    struct file *file = file_of(state->st_ino, state->st_size);
+    if (file->tracking == BY_PAGES && !is_strict) {
+        if (file->cut != NOWHERE) {
+            keep_cut(file);
+        }
+        file->synced = length;
     }
 }
 
 // Takes a file for one that is written without this library, of which nothing is lost.
 static void write_unseen(const struct stat64 *state) {
     forget(state->st_ino);
-    file_of(state->st_ino, state->st_size)->mapped = 1;
+    file_of(state->st_ino, state->st_size)->tracking = UNSEEN;
 }
 
-// Marks all writes up to `time` as synced, except those that an earlier sync has lost and that were not repeated. By then the file
-// had this length, and this many unsynced bytes. Pages that were written before and after are taken for synced as they are, since
-// their content at that time is not known.
-static void synced(struct file *file, int64_t length, int64_t bytes, uint64_t time) {
-    int64_t low = length; // of the later writes
+// A sync of the bytes of a file between two offsets. It covers only what was written before it began.
+struct sync {
+    uint64_t inode;
+    int64_t from;
+    int64_t to;
+    int64_t length;  // of the file when it began
+    uint64_t time;
+};
+
+static struct sync begin_sync(const struct stat64 *state, int64_t from, int64_t to) {
+    struct sync sync = {state->st_ino, from, to, state->st_size, ++disk->time};
+    struct file *file = find_file(sync.inode);
+    if (file != NULL && file->tracking == BY_PAGES) {
+        file->began = sync.time;
+        file->syncing = sync.length > file->syncing ? sync.length : file->syncing;
+    }
+    return sync;
+}
+
+static bool covers(const struct sync *sync, int64_t number) {
+    return number >= sync->from / PAGE && number * PAGE < sync->to;
+}
+
+// Records that the disk has zeros in the pages that were appended, up to an offset. Any sync that covers them ends that.
+static void add_holes(const struct file *file, int64_t to) {
+    int64_t first = (file->synced + PAGE - 1) / PAGE;
+    for (int64_t number = first; number * PAGE < to && number < first + PAGES / 4; number++) {
+        bool is_known = false;
+        for (const struct page *page = disk->page; page < disk->page + disk->pages && !is_known; page++) {
+            is_known = page->inode == file->inode && page->number == number && page->changed == 0;
+        }
+        if (!is_known) {
+            add_page(file, number, NULL, 0);
+        }
+    }
+}
+
+// Marks what a sync covers as synced, except pages that a failed sync of this process has lost and that were not written again.
+static void synced(const struct sync *sync) {
+    struct file *file = find_file(sync->inode);
+    if (file == NULL || file->tracking != BY_PAGES) {
+        return;
+    }
+    if (file->cut != NOWHERE && file->cut_at <= sync->time) {
+        keep_cut(file);
+    }
+    if (sync->time > file->as_of) {
+        int64_t reached = sync->to < sync->length ? sync->to : sync->length;
+        if (reached > file->synced) {
+            add_holes(file, sync->from / PAGE * PAGE);
+            file->synced = reached;
+        }
+        file->as_of = sync->to == NOWHERE ? sync->time : file->as_of;
+    }
+    file->syncing = sync->time == file->began ? 0 : file->syncing;
+    int32_t process = this_process();
     for (uint32_t i = 0; i < disk->pages; i++) {
         struct page *page = &disk->page[i];
-        if (page->inode == file->inode && !page->lost) {
-            if (page->changed <= time) {
-                page->inode = 0;
-            } else if (page->number * PAGE < low) {
-                low = page->number * PAGE;
-            }
+        bool is_written = page->lost != 0 ? !is_strict && page->lost != process
+                                          : page->changed <= sync->time && covers(sync, page->number);
+        if (page->inode == file->inode && is_written) {
+            page->inode = 0;
         }
     }
     while (disk->pages > 0 && disk->page[disk->pages - 1].inode == 0) {
         disk->pages--;
     }
-    if (file->low <= file->lost) {
-        file->lost = NOWHERE;
-    }
-    if (file->lost == NOWHERE) {
-        bool is_all = file->touched <= time;
-        file->synced = is_all || file->synced < length ? length : file->synced;
-        file->unsynced = is_all || file->unsynced < bytes ? 0 : file->unsynced - bytes;
-        file->low = is_all ? NOWHERE : low;
-    }
 }
 
 // After a failed sync the kernel takes the pages for clean, though they are not on the disk.
-static void lost(struct file *file) {
+static void lost(const struct sync *sync) {
+    struct file *file = find_file(sync->inode);
+    if (file == NULL || file->tracking != BY_PAGES) {
+        return;
+    }
+    if (file->cut != NOWHERE) {
+        keep_cut(file);
+    }
+    add_holes(file, sync->to < sync->length ? sync->to : sync->length);
+    int32_t process = this_process();
     for (uint32_t i = 0; i < disk->pages; i++) {
-        if (disk->page[i].inode == file->inode) {
-            disk->page[i].lost = 1;
+        struct page *page = &disk->page[i];
+        if (page->inode == file->inode && covers(sync, page->number)) {
+            page->lost = process;
         }
     }
-    file->lost = file->lost < file->synced ? file->lost : file->synced;
-    file->low = NOWHERE;
 }
 
+// Commits the journal of the file system, which has the changes of names and, as on ext4, truncations.
 static void names_synced(void) {
+    for (struct file *file = disk->file; file < disk->file + FILES && !is_strict; file++) {
+        if (file->inode != 0 && file->cut != NOWHERE) {
+            keep_cut(file);
+        }
+    }
     uint32_t changes = disk->changes;
     disk->changes = 0;
     for (uint32_t i = 0; i < changes; i++) {
@@ -189,38 +319,46 @@ static void names_synced(void) {
             char kept[PATH_MAX + NAME];
             snprintf(kept, sizeof kept, "%s/%s", backup, disk->change[i].other);
             struct stat64 state;
-            if (stat64(kept, &state) == 0) {
-                forget(state.st_ino);
+            if (lstat64(kept, &state) == 0) {
+                if (state.st_nlink == 1) {
+                    forget(state.st_ino);
+                }
                 unlink_path(kept);
             }
         }
     }
 }
 
-// If there are too many changes, all earlier ones are taken for synced.
-static struct change *change(enum kind kind, const char *name) {
+// Records a change of a name before it happens, since the process may be killed just after it. If there are too many changes, all
+// earlier ones are taken for synced.
+static void change(enum kind kind, const char *name, const char *other, uint64_t inode) {
     if (disk->changes == CHANGES) {
         names_synced();
     }
     struct change *change = &disk->change[disk->changes];
     change->kind = kind;
+    change->inode = inode;
     strcpy(change->name, name);
-    return change;
+    strcpy(change->other, other);
+    atomic_thread_fence(memory_order_seq_cst);
+    disk->changes++;
+}
+
+// Returns the result of the call that performs the last change, which is dropped if that has failed.
+static int changed(long result) {
+    disk->changes -= result < 0;
+    return (int) result;
 }
 
 // Keeps a file in the backup folder until its deletion is synced. `keep` moves it, or gives it another name.
 static int keep_deleted(const char *path, const char *name, int (*keep)(const char *, const char *)) {
-    struct change *deleted = change(DELETED, name);
-    snprintf(deleted->other, NAME, "%u", disk->kept++);
+    char number[16];
+    snprintf(number, sizeof number, "%u", disk->kept++);
+    change(DELETED, name, number, 0);
     char kept[PATH_MAX + NAME];
-    snprintf(kept, sizeof kept, "%s/%s", backup, deleted->other);
+    snprintf(kept, sizeof kept, "%s/%s", backup, number);
     int result = keep(path, kept);
-    if (result != 0 && errno == ENOENT && mkdir(backup, 0700) == 0) {
-        chmod(backup, 0777); // one user may prepare the data for another
-        result = keep(path, kept);
-    }
-    disk->changes += result == 0;
-    return result;
+    return changed(result != 0 && errno == ENOENT && make_backup() ? keep(path, kept) : result);
 }
 
 #endif

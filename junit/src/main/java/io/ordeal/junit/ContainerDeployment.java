@@ -109,9 +109,8 @@ final class ContainerDeployment implements Deployment {
         return labels;
     }
 
-    /** A kill loses nothing that was written: not every disk can fail. */
     @Override
-    public Cluster attach(Timeline timeline, boolean powerFailures) {
+    public Cluster attach(Timeline timeline) {
         var ids = new TreeMap<NodeName, String>();
         nodes.forEach((name, node) -> ids.put(name, node.getContainerId()));
         return prepared().attach(ids, timeline);

@@ -29,12 +29,8 @@ interface Deployment extends AutoCloseable {
     /** Starts the nodes, unless they are running. */
     void start();
 
-    /**
-     * Returns the running nodes as a cluster that can have faults.
-     *
-     * @param powerFailures whether a kill loses what was not synced, where that is possible
-     */
-    Cluster attach(Timeline timeline, boolean powerFailures);
+    /** Returns the running nodes as a cluster that can have faults. */
+    Cluster attach(Timeline timeline);
 
     /** Performs the method of a test, here or where the nodes are. */
     default void perform(UserTest test, List<Object> arguments, Invocation<@Nullable Void> method) throws Throwable {

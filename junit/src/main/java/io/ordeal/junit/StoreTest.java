@@ -196,10 +196,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             Duration patience = timeout.multipliedBy(3).dividedBy(4);
             var connections =
                     new BlockingClients<>(opening, this::server, calls("-" + number, refusal), timeline, patience);
-            var cluster = new ProcessTracker(
-                    ordeal.deployment.attach(
-                            timeline, powerFailures || namesDiskFaults() || (faults.isEmpty() && schedule.isEmpty())),
-                    connections);
+            var cluster = new ProcessTracker(ordeal.deployment.attach(timeline), connections);
             var ready = new ClientReadiness(observed(cluster), node -> opening.open(server(node)));
             return run(time, workload, ready, connections);
         });
@@ -250,6 +247,9 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                 .orElse(drawn);
         if (ProgramSimulation.isRunning()) {
             ProgramSimulation.current().leave(complete.schedule().text());
+            ProgramSimulation.current()
+                    .watchdog()
+                    .runBegins(complete.timeLimit().plus(complete.recoveryLimit()));
         }
         return complete;
     }

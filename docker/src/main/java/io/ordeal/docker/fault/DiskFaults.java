@@ -38,7 +38,7 @@ final class DiskFaults {
     }
 
     NodeEffect fail(ContainerNode node, DiskFault fault) {
-        Optional<String> problem = node.disk().problem();
+        Optional<String> problem = node.disk().presentProblem();
         if (problem.isPresent()) {
             return new NodeEffect(node.name(), false, problem.get());
         }

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.docker.engine.Polling;
 import io.ordeal.docker.node.ContainerNode;
-import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.fault.PowerFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public final class ProcessFaults {
     /** Ends a process; returns what it had not synced, if that is known and gone. */
     @FunctionalInterface
     private interface End {
-        Optional<NodeDisk.Loss> of(ContainerNode node) throws IOException;
+        Optional<PowerFailure> of(ContainerNode node) throws IOException;
     }
 
     /** Ends a process so that another one can take its place: orderly, unless it is paused or ignores that. */
@@ -34,7 +34,17 @@ public final class ProcessFaults {
     }
 
     static NodeEffect kill(ContainerNode node) {
-        return end(node, ContainerNode::cutPower);
+        NodeEffect killed = end(node, ContainerNode::cutPower);
+        if (killed.tookEffect() || node.running()) {
+            return node.disk()
+                    .whyNothingIsLost()
+                    .map(killed::withoutPowerFailure)
+                    .orElse(killed);
+        }
+        return node.cutPowerWhileDown()
+                .filter(PowerFailure::hasLostData)
+                .map(killed::withPowerFailure)
+                .orElse(killed);
     }
 
     static NodeEffect terminate(ContainerNode node) {
@@ -48,7 +58,7 @@ public final class ProcessFaults {
         if (!node.running()) {
             return new NodeEffect(node.name(), false, "was down already");
         }
-        Optional<NodeDisk.Loss> loss;
+        Optional<PowerFailure> loss;
         try {
             loss = end.of(node);
         } catch (IOException e) {
@@ -56,9 +66,8 @@ public final class ProcessFaults {
         }
         var state = node.process().state();
         String fact = state.running() ? "still there" : "gone, exit code %s".formatted(state.exitCode());
-        String more = loss.map(lost -> "; " + lost.text()).orElse("");
-        return new NodeEffect(node.name(), !state.running(), fact + more)
-                .withLoss(loss.map(NodeDisk.Loss::bytes).orElse(0L));
+        var effect = new NodeEffect(node.name(), !state.running(), fact);
+        return loss.map(effect::withPowerFailure).orElseGet(() -> effect.withLoss(0));
     }
 
     /** Starts a process without waiting until it answers. */

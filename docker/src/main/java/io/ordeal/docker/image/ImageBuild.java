@@ -58,6 +58,10 @@ public record ImageBuild(String repository, String dockerfile, SortedMap<String,
             "unsynced.h",
             "disk-async.h",
             "disk-control.c",
+            "disk-loss.h",
+            "disk-mapped.h",
+            "disk-names.h",
+            "disk-sync.h",
             "disk-shim.c",
             "network-emulator.c");
 

@@ -8,6 +8,7 @@ import io.ordeal.docker.http.HttpConnection;
 import io.ordeal.docker.system.LeaderStatus;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.SystemUnderTest;
+import io.ordeal.nemesis.fault.PowerFailure;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,8 +85,14 @@ public record ContainerNode(
      * Kills the process as a power failure does. Returns what was lost since it was not synced; empty if that is not
      * known.
      */
-    public Optional<NodeDisk.Loss> cutPower() throws IOException {
+    public Optional<PowerFailure> cutPower() throws IOException {
+        disk.prepareKill();
         end("KILL");
+        return disk.dropUnsynced();
+    }
+
+    /** Loses what was not synced of a process that has ended by itself; empty if kills lose nothing. */
+    public Optional<PowerFailure> cutPowerWhileDown() {
         return disk.dropUnsynced();
     }
 

@@ -6,6 +6,7 @@ import io.ordeal.docker.engine.Shell;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.KillMode;
+import io.ordeal.nemesis.fault.PowerFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class NodeDisk {
     private final Shell shell;
     private final Optional<SystemUnderTest.DiskAccess> access;
     private final String place;
+    private final Supplier<Optional<String>> lateProblem;
     private final Supplier<Optional<String>> problem;
     private volatile boolean losesUnsynced;
     private volatile Optional<String> refusal = Optional.empty();
@@ -73,6 +75,7 @@ public final class NodeDisk {
         this.shell = shell;
         this.access = access;
         this.place = "%s %s %s".formatted(MEMORY, ContainerNode.FOLDER, BACKUP);
+        this.lateProblem = Optional::empty;
         this.losesUnsynced = true;
         Optional<String> known = reason(
                 access.isPresent()
@@ -87,6 +90,7 @@ public final class NodeDisk {
      * @param folder of its data, as the shell sees it
      */
     public NodeDisk(Shell shell, PreloadedProgram program, DataFolder folder) {
+        this.lateProblem = () -> reason(program.processes().problem());
         this.shell = shell;
         this.access = Optional.empty();
         this.place = "%s '%s' '%s'".formatted(KEPT_MEMORY, folder.path(), folder.path() + INNER_BACKUP);
@@ -136,6 +140,20 @@ public final class NodeDisk {
         return problem.get();
     }
 
+    /** Returns the same after another look at the running processes: a store may start later than a proxy in front of it. */
+    public Optional<String> presentProblem() {
+        Optional<String> late = refusal.or(lateProblem);
+        refusal = late;
+        return late.or(problem);
+    }
+
+    /** Looks at the processes before they are killed, if that is a power failure. */
+    void prepareKill() {
+        if (losesUnsynced) {
+            presentProblem();
+        }
+    }
+
     /** Returns the library that the node's process has to preload. */
     public Optional<String> library() {
         return problem().isPresent() ? Optional.empty() : Optional.of(SHIM);
@@ -146,17 +164,17 @@ public final class NodeDisk {
         return "ORDEAL_DISK=%s:%s:%s".formatted(MEMORY, ContainerNode.FOLDER, BACKUP);
     }
 
-    /** What was written and not synced, and is gone. */
-    public record Loss(long bytes, String text) {}
-
-    /** Drops what was not synced, once the process is gone. Returns what that was; empty if it is not known. */
-    Optional<Loss> dropUnsynced() {
-        if (!losesUnsynced || refusal.isPresent() || problem().isPresent()) {
+    /** Drops what was not synced, once the process is gone. Returns what that was; empty if kills lose nothing. */
+    Optional<PowerFailure> dropUnsynced() {
+        if (!losesUnsynced || whyNothingIsLost().isPresent()) {
             return Optional.empty();
         }
-        Shell.Result dropped = run("lose");
-        long bytes = dropped.ok() ? Long.parseLong(dropped.text().split(" ", 2)[0]) : 0;
-        return Optional.of(new Loss(bytes, dropped.text()));
+        return Optional.of(LossReport.read(run("lose").lines()));
+    }
+
+    /** Returns why kills lose nothing although they should. */
+    public Optional<String> whyNothingIsLost() {
+        return losesUnsynced ? refusal.or(problem) : Optional.empty();
     }
 
     /** Returns whether the process has written data where this disk is, so that it will notice a fault. */

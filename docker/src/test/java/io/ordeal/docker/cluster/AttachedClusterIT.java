@@ -14,11 +14,13 @@ import io.ordeal.docker.engine.Shell;
 import io.ordeal.docker.node.ChildProcess;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.DiskFault;
+import io.ordeal.nemesis.fault.DiskLoss;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.Impairment;
 import io.ordeal.nemesis.fault.KillMode;
+import io.ordeal.nemesis.fault.PowerFailure;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
@@ -48,9 +50,7 @@ import org.junit.jupiter.api.Test;
 @NeedsEngine
 class AttachedClusterIT {
 
-    /** Answers of a server that has no such file, or cannot sync it. */
-    private static final long NO_FILE = -2;
-
+    /** Answer of a server that cannot sync. */
     private static final long INPUT_OUTPUT_ERROR = -5;
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -208,10 +208,14 @@ class AttachedClusterIT {
             assertThat(both.setKills(KillMode.POWER_FAILURE)).isEmpty();
             assertThat(List.of(ask(server, "add d"), ask(server, "aio d"), ask(server, "add d")))
                     .isEqualTo(List.of(1L, 0L, 1L));
-            killAndStart(both);
-            assertThat(ask(server, "size d")).as("what was synced by Linux AIO").isOne();
-            assertThat(List.of(ask(server, "size a"), ask(server, "size b"), ask(server, "size c")))
-                    .isEqualTo(List.of(1L, NO_FILE, NO_FILE));
+            List<DiskLoss> losses = killAndStart(both).losses();
+            Map.of("a", 1L, "b", 0L, "c", 0L, "d", 1L).forEach((file, synced) -> {
+                long written = file.equals("d") ? 2 : 1;
+                boolean isCut = losses.contains(new DiskLoss.Length("/store/" + file, written, synced));
+                assertThat(ask(server, "size " + file))
+                        .as("size of %s after %s", file, losses)
+                        .isEqualTo(isCut ? synced : written);
+            });
             assertThat(List.of(ask(server, "add e"), ask(server, "add f"), ask(server, "names")))
                     .isEqualTo(List.of(1L, 1L, 0L));
             killAndStart(both);
@@ -286,9 +290,11 @@ class AttachedClusterIT {
         return evidence;
     }
 
-    private static void killAndStart(AttachedCluster cluster) {
-        assertEffect(cluster, new Fault.Kill(Target.of(N1)));
+    /** Returns what the kill has lost. */
+    private static PowerFailure killAndStart(AttachedCluster cluster) {
+        FaultEvidence killed = assertEffect(cluster, new Fault.Kill(Target.of(N1)));
         assertEffect(cluster, new Fault.Start(Target.of(N1)));
+        return killed.nodes().values().iterator().next().powerFailure().orElse(new PowerFailure(0, 0, List.of()));
     }
 
     @Test

@@ -48,7 +48,7 @@ record SimulatedStore(Cluster inner, ProgramNodes programs, int port, Path logs)
         members.forEach(
                 self -> started.put(self.name(), store.program(new Launch(self, members, Program.DATA, false))));
         ProgramNodes nodes = ProgramNodes.start(started);
-        Cluster cluster = nodes.attach(new RealTimeline(), plan.kills().isPowerFailure());
+        Cluster cluster = nodes.attach(new RealTimeline());
         return new SimulatedStore(
                 StoreDefinition.parse(plan.definition())
                         .leader()

@@ -33,9 +33,7 @@ public interface Cluster extends AutoCloseable {
      * @return why they cannot do that; empty if they do
      */
     default Optional<String> setKills(KillMode mode) {
-        return mode == KillMode.STRICT_NAMES
-                ? Optional.of("the disks of this cluster do not have them")
-                : Optional.empty();
+        return mode.isPowerFailure() ? Optional.of("this cluster has no disks that can fail") : Optional.empty();
     }
 
     /** Returns what looks at the processes of the nodes; empty if the nodes are no processes. */

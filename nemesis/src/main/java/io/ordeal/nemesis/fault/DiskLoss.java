@@ -58,17 +58,26 @@ public sealed interface DiskLoss {
 
     /** Returns this loss as a history stores it. */
     default Map<String, Object> facts() {
-        var facts = new TreeMap<String, Object>(
-                switch (this) {
-                    case Length(var _, long before, long after) ->
-                        Map.of("kind", "length", "before", before, "after", after);
-                    case Range(var _, long offset, long length) ->
-                        Map.of("kind", "range", "offset", offset, "length", length);
-                    case Creation _ -> Map.of("kind", "creation");
-                    case Deletion _ -> Map.of("kind", "deletion");
-                    case Rename(var _, String target) -> Map.of("kind", "rename", "target", target);
-                });
+        var facts = new TreeMap<String, Object>();
         facts.put("file", file());
+        switch (this) {
+            case Length(var _, long before, long after) -> {
+                facts.put("kind", "length");
+                facts.put("before", before);
+                facts.put("after", after);
+            }
+            case Range(var _, long offset, long length) -> {
+                facts.put("kind", "range");
+                facts.put("offset", offset);
+                facts.put("length", length);
+            }
+            case Creation _ -> facts.put("kind", "creation");
+            case Deletion _ -> facts.put("kind", "deletion");
+            case Rename(var _, String target) -> {
+                facts.put("kind", "rename");
+                facts.put("target", target);
+            }
+        }
         return facts;
     }
 
