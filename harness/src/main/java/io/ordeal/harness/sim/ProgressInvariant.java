@@ -41,6 +41,12 @@ final class ProgressInvariant {
     /** Most snapshots that a follower gets from one leader while there is no fault. Small ones may be cheaper than the entries since. */
     private static final int SNAPSHOTS = 3;
 
+    /**
+     * A follower keeps up with this many entries, even with a slow disk and one entry in each message. Beyond it, a leader rightly sends
+     * snapshots in place of longer runs of entries.
+     */
+    private static final int ENTRIES_PER_SECOND = 200;
+
     /** Files of the log that hold votes and terms only, and those that are being written. */
     private static final int SPARE_FILES = 30;
 
@@ -76,6 +82,11 @@ final class ProgressInvariant {
 
         /** How many snapshots it has installed in {@link #term} since there was a fault. */
         private int installed;
+
+        /** When it installed the latest one, by its own clock, and the index of that snapshot. */
+        private long installedAt;
+
+        private long installedIndex;
 
         private long term;
 
@@ -137,7 +148,13 @@ final class ProgressInvariant {
     private Optional<String> wastedSnapshots(SimNode node, RaftState raft, Undone undone) {
         List<EventRecord> events = node.events();
         for (; undone.events < events.size(); undone.events++) {
-            undone.installed += events.get(undone.events).event() instanceof RaftEvent.SnapshotInstalled ? 1 : 0;
+            EventRecord record = events.get(undone.events);
+            if (record.event() instanceof RaftEvent.SnapshotInstalled snapshot) {
+                double seconds = (record.nanos() - undone.installedAt) / 1e9;
+                undone.installed += snapshot.index() - undone.installedIndex < ENTRIES_PER_SECOND * seconds ? 1 : 0;
+                undone.installedAt = record.nanos();
+                undone.installedIndex = snapshot.index();
+            }
         }
         if (undone.installed > 0 && (undone.term != raft.term() || !isUndisturbed())) {
             undone.installed = 0;

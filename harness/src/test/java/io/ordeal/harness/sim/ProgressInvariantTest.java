@@ -2,6 +2,7 @@ package io.ordeal.harness.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.api.Request;
@@ -61,6 +62,24 @@ class ProgressInvariantTest {
         long written = begin + untilWrite.toNanos();
         assertThat(invariant.violation(node, raft, written)).isEmpty();
         return invariant.violation(node, raft, written + later.toNanos());
+    }
+
+    /** This seed has a snapshot after every few entries, and keeps none of them. */
+    @Test
+    void followerMayNeedManySnapshotsUnderHeavyLoad() {
+        var busy = SimulatedCluster.start(3, 22);
+        var observer = new SynchronousClient(busy);
+        observer.sleep(Duration.ofSeconds(3));
+        for (int writer = 0; writer < 100; writer++) {
+            writeForEver(busy.connect(observer.leader()));
+        }
+        observer.sleep(Duration.ofSeconds(4));
+        assertThat(busy.findings()).isEmpty();
+        assertThat(busy.invariants().installed()).isGreaterThan(6);
+    }
+
+    private static void writeForEver(Wire wire) {
+        wire.send(new Wire.Call("PUT", "/v2/keys/a", "value=1"), _ -> writeForEver(wire));
     }
 
     @Test
