@@ -127,7 +127,7 @@ class SimulatedStoreTest {
                 "--store",
                 store());
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.out()).contains("write skew (G2-item)");
+        assertThat(ended.out()).contains("write skew (G2-item");
     }
 
     /** Fails deep in its own code. */
