@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  *
  * @param command the program and its arguments
  * @param swaps whether it can compare and set
+ * @param breaks whether it can free a lock, whoever has it
  */
-public record ClientProgram(List<Template> command, boolean swaps) implements StoreAccess {
+public record ClientProgram(List<Template> command, boolean swaps, boolean breaks) implements StoreAccess {
 
     /** Fields that no program needs. */
     static final List<String> NEVER = Stream.of(
@@ -20,13 +21,23 @@ public record ClientProgram(List<Template> command, boolean swaps) implements St
             .flatMap(each -> each)
             .toList();
 
+    public ClientProgram(List<Template> command, boolean swaps) {
+        this(command, swaps, false);
+    }
+
     static ClientProgram parse(YamlFields fields, List<Template> command) {
         String question = "does the client, which performs all operations, also compare and set?";
-        return new ClientProgram(command, fields.flag("cas", question, false));
+        return new ClientProgram(
+                command,
+                fields.flag("cas", question, false),
+                fields.flag("break", "can the client free a lock, whoever has it?", false));
     }
 
     @Override
     public Optional<String> lack(StoreOperation operation) {
+        if (operation.equals(StoreOperation.BREAK)) {
+            return Optional.of("add break: true").filter(_ -> !breaks);
+        }
         return Optional.of("add cas: true").filter(_ -> !swaps && operation.equals(StoreOperation.CAS));
     }
 }

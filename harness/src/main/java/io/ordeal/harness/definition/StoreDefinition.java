@@ -56,7 +56,8 @@ public record StoreDefinition(
                             "leader",
                             "read",
                             "write",
-                            "cas"),
+                            "cas",
+                            "break"),
                     StoreOperation.sections().stream(),
                     Stream.of("api", "client", "jdbc", "driver", "isolation", "transactions", "setup"))
             .flatMap(each -> each)
@@ -105,6 +106,9 @@ public record StoreDefinition(
     }
 
     private static StoreAccess access(YamlFields fields) {
+        if (fields.find("client").isEmpty()) {
+            refuse(fields, "only a client program has it here; write the operation under `mutex:`", List.of("break"));
+        }
         Optional<YamlValue> api = fields.find("api");
         if (api.isPresent()) {
             String why = "there is an api, which has all operations; remove one of them";

@@ -37,6 +37,9 @@ public record StoreOperation(
     public static final StoreOperation CAS =
             changes(KEYS, "cas", KEY, "old", "value").refused("the key does not hold $old");
 
+    /** Frees a lock, whoever has it. A file need not have it. */
+    public static final StoreOperation BREAK = changes("mutex", "break", KEY);
+
     /** The request with all steps of a transaction. Databases need none. */
     public static final StoreOperation COMMIT =
             changes(TRANSACTIONS, "commit", "steps").finds(Answer.LISTS);
@@ -56,6 +59,7 @@ public record StoreOperation(
             changes("ids", "generate").finds(Answer.NEW).mayHave(KEY),
             changes("mutex", "acquire", KEY).finds(Answer.TOKEN).mayHave(CLIENT).refused("another client has the lock"),
             changes("mutex", "release", KEY).mayHave(CLIENT),
+            BREAK,
             changes("log", "append", KEY, "value").finds(Answer.NEW),
             reads("log", "poll", Answer.ENTRIES, KEY, "offset"),
             changes("bank", "open", "account", "amount"),

@@ -48,6 +48,9 @@ public final class DescribedWorkloads {
     }
 
     private static Workload fitted(StoreAccess access, Workload part) {
+        if (part instanceof MutexWorkload && access.lack(StoreOperation.BREAK).isEmpty()) {
+            return new MutexWorkload(Optional.empty(), false, true);
+        }
         return part.name().equals(TestPlan.DEFAULT_WORKLOAD)
                 ? new RegisterWorkload(access.lack(StoreOperation.CAS).isEmpty())
                 : part;
@@ -93,7 +96,10 @@ public final class DescribedWorkloads {
         return data.equals(StoreOperation.TRANSACTIONS)
                 ? all
                 : all.stream()
-                        .filter(each -> part.functions().contains(each.name()))
+                        .filter(each -> part.functions().contains(each.name())
+                                || (each.equals(StoreOperation.BREAK)
+                                        && part instanceof MutexWorkload locks
+                                        && locks.breaks()))
                         .toList();
     }
 
