@@ -149,9 +149,9 @@ class CorrectStoresControl {
                                     Long.getLong("ordeal.seed", 1),
                                     clients,
                                     40 * parts.size(),
-                                    calm + (kills ? 7 : 2));
+                                    calm + (kills ? 10 : 2));
             String schedule =
-                    "%ss kill leader; %s.5s start; %ss kill all; %s.5s start".formatted(calm, calm, calm + 4, calm + 4);
+                    "%ss kill leader; %s.5s start; %ss kill all; %s.5s start".formatted(calm, calm, calm + 7, calm + 7);
             Stream<String> faults = kills ? Stream.of("--schedule", schedule) : Stream.of("--faults", "none");
             return Stream.concat(Stream.of(common.split(" ")), faults).toArray(String[]::new);
         }
