@@ -8,6 +8,7 @@ import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.cluster.NodeMonitor;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
@@ -124,6 +125,11 @@ public final class AttachedCluster implements Cluster {
             ClusterView view = ClusterObserver.view(nodes);
             deliver(() -> seen.accept(view));
         });
+    }
+
+    @Override
+    public Optional<NodeMonitor> monitor() {
+        return Optional.of(new ContainerMonitor(nodes, this::deliver));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.nemesis.cluster.HttpCluster;
+import io.ordeal.nemesis.cluster.NodeMonitor;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Wire;
@@ -196,6 +197,11 @@ public final class DockerCluster implements HttpCluster {
             ClusterView view = versions.addTo(ClusterObserver.view(nodes));
             deliver(() -> seen.accept(view));
         });
+    }
+
+    @Override
+    public Optional<NodeMonitor> monitor() {
+        return Optional.of(new ContainerMonitor(nodes, this::deliver));
     }
 
     @Override
