@@ -41,6 +41,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -83,7 +84,7 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "1..*",
             description =
-                    "A history in EDN or JSON, or the folder of a run, also of Jepsen; the exit code is that of the worst verdict")
+                    "A history in EDN, JSON or CSV, or of PolySI or dbcop; or the folder of a run, also of Jepsen or of etcd; the exit code is that of the worst verdict")
     private List<Path> files = List.of();
 
     @Option(
@@ -178,6 +179,9 @@ final class CheckCommand implements Callable<Integer> {
                             + " (default initial; anything for EDN in which no read has a value)")
     private Optional<NilRead> nilReads = Optional.empty();
 
+    @Mixin
+    private BankOptions bank = new BankOptions();
+
     @Option(names = "--allow-truncated", description = "Check the events before the place where a file is cut short")
     private boolean allowTruncated;
 
@@ -237,9 +241,16 @@ final class CheckCommand implements Callable<Integer> {
         for (List<Path> each : histories) {
             Terminal terminal = Terminal.standard(context().err());
             try (HistoryFile history = HistoryFile.open(HistoryLocation.of(each), truncation(), terminal)) {
-                for (Checker one : checkers(history)) {
-                    worst = worst.worst(check(one, history, terminal, output));
+                var run = new RunVerdict(history, this::isGiven);
+                boolean isReport = EtcdReportCheck.isAsked(history, this::isGiven, checker, model);
+                if (isReport) {
+                    worst = worst.worst(EtcdReportCheck.check(history, limits(terminal), output, page));
                 }
+                boolean isDone = isReport ? !EtcdReportCheck.needsSingleKeys(this::isGiven) : run.replacesCheckers();
+                for (Checker one : isDone ? List.<Checker>of() : checkers(history)) {
+                    worst = worst.worst(run.compare(one.name(), check(one, history, terminal, output)));
+                }
+                worst = worst.worst(run.conclude(output, page));
                 writeReport(history, output);
             } catch (CommandException | IOException e) {
                 failed = Optional.of(output.fail(HistoryReader.name(each), e));
@@ -267,6 +278,10 @@ final class CheckCommand implements Callable<Integer> {
 
     /** The workload of a run says how to check its history, unless options do. */
     private List<Checker> checkers(HistoryFile history) throws IOException {
+        if (history.hasOnlySessions()) {
+            Checkers.Options options = options(Checkers.Options.standard().model());
+            return List.of(SessionOptions.checker(history, this::isGiven, checker, options));
+        }
         List<Checker> own = history.workload().stream()
                 .filter(_ -> !isGiven("--model") && !isGiven(NIL_READS))
                 .flatMap(it -> it.checkers().stream())
@@ -282,8 +297,10 @@ final class CheckCommand implements Callable<Integer> {
             Model<?> usual = linearizable.model();
             return Checkers.named(own.name(), options(initial.isPresent() ? beginning(usual) : usual));
         }
-        return (isGiven(CONSISTENCY) || isGiven(ASSUME))
-                        && transactions(own.name()).isPresent()
+        boolean hasOptions = own.name().equals(BankOptions.CHECKER)
+                || ((isGiven(CONSISTENCY) || isGiven(ASSUME))
+                        && transactions(own.name()).isPresent());
+        return hasOptions
                 ? Checkers.named(own.name(), options(Checkers.Options.standard().model()))
                 : own;
     }
@@ -301,7 +318,8 @@ final class CheckCommand implements Callable<Integer> {
                 usual,
                 algorithm,
                 named(CONSISTENCY, consistency, ConsistencyModel::named),
-                named(ASSUME, assumption, KeyAssumption::named));
+                named(ASSUME, assumption, KeyAssumption::named),
+                bank.rules());
     }
 
     private static <T> T named(String option, String name, Function<String, T> find) {
@@ -322,6 +340,7 @@ final class CheckCommand implements Callable<Integer> {
         SEARCH_OPTIONS.forEach(option -> requireChecker(option, LinearizabilityChecker.NAME));
         requireChecker(CONSISTENCY, DataType.LIST.checker(), DataType.REGISTER.checker());
         requireChecker(ASSUME, DataType.REGISTER.checker());
+        BankOptions.NAMES.forEach(option -> requireChecker(option, BankOptions.CHECKER));
         return named;
     }
 
@@ -393,13 +412,13 @@ final class CheckCommand implements Callable<Integer> {
             Finding finding = judgement.finding();
             page.ifPresent(it -> it.add(checker, byKey, finding));
             Verdict verdict = output.print(history, judgement);
-            Unjudged unjudged = check.unjudged();
+            Unjudged unjudged = new Unjudged().addAll(history.unjudged()).addAll(check.unjudged());
             if (!unjudged.isEmpty()) {
                 output.line("  " + unjudged.text());
             }
             List<Explanation> explanations = verdict == Verdict.INVALID ? explanations(history, finding) : List.of();
             output.explain(finding, explanations);
-            output.write(history.name(), judgement, verdict, explanations);
+            output.write(history.name(), judgement, verdict, explanations, unjudged);
             return verdict;
         } catch (MisfitException misfit) {
             throw new CommandException(history.name() + ": " + misfit.getMessage());
@@ -435,8 +454,8 @@ final class CheckCommand implements Callable<Integer> {
                 .withTime(timeLimit);
         long most = Limits.affordableBytes();
         if (memory.orElse(0L) > most) {
-            terminal.line("--memory: %s MiB is more than the %s MiB that this heap allows; for more, raise -Xmx"
-                    .formatted(memory.orElse(0L) >> MEBI, most >> MEBI));
+            terminal.line("--memory: %s MiB is more than the %s MiB that this heap allows; %s"
+                    .formatted(memory.orElse(0L) >> MEBI, most >> MEBI, Main.largerHeap()));
         }
         return memory.map(bytes -> limits.withBytes(Math.min(bytes, most))).orElse(limits);
     }

@@ -9,9 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The anomalies that an audit has found so far, and what it has counted. */
 public final class Anomalies {
+
+    /** The word after the noun of a kind such as {@code write of a former holder}. */
+    private static final Pattern AFTER_NOUN =
+            Pattern.compile(" (?:of|out|that|with|without|by|in|at|from|after|before|skipped) ");
 
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final TreeMap<String, Long> kinds = new TreeMap<>();
@@ -39,6 +45,14 @@ public final class Anomalies {
         add(kind, because, "However, %s.".formatted(Phrases.did(culprit, did)), cited);
     }
 
+    /** Counts more anomalies of a kind of which one was added. */
+    public void addUnexplained(String kind, long number) {
+        if (number > 0) {
+            total += number;
+            kinds.merge(kind, number, Long::sum);
+        }
+    }
+
     public boolean found() {
         return total > 0;
     }
@@ -59,9 +73,7 @@ public final class Anomalies {
     public Finding finding(String valid, String... needed) {
         var evidence = new AnomalyEvidence(counts, total, first);
         if (found()) {
-            String numbers = kinds.entrySet().stream()
-                    .map(kind -> Phrases.several(kind.getValue(), kind.getKey()))
-                    .collect(joining(", "));
+            String numbers = kinds.entrySet().stream().map(Anomalies::number).collect(joining(", "));
             return new Finding.Invalid(
                     numbers + ". " + withoutStop(first.getFirst().however()), evidence);
         }
@@ -74,8 +86,18 @@ public final class Anomalies {
         return new Finding.Valid(valid + ": " + numbers, evidence);
     }
 
+    /** Returns text such as {@code 2 elements out of nowhere} or {@code half a transaction (2 times)}. */
     private static String number(Map.Entry<String, Long> count) {
-        return Phrases.several(count.getValue(), count.getKey());
+        String kind = count.getKey();
+        long times = count.getValue();
+        if (kind.startsWith("two ") || kind.startsWith("half ")) {
+            return times == 1 ? kind : "%s (%s times)".formatted(kind, Phrases.figure(times));
+        }
+        Matcher rest = AFTER_NOUN.matcher(kind);
+        int end = rest.find() ? rest.start() : kind.length();
+        String noun = kind.substring(0, end);
+        String stem = times == 1 ? noun : noun.replaceFirst("(?<=[^aeiou])y$", "ie");
+        return Phrases.several(times, stem) + kind.substring(end);
     }
 
     private static String withoutStop(String sentence) {

@@ -5,6 +5,8 @@ import io.ordeal.histories.model.MisfitException;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Plain;
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +34,19 @@ public record ExpectedValues(String checker, String operations, String example) 
 
     /** @param value a part of the argument or of the result of {@code operation} */
     public long number(Operation operation, @Nullable Object value) {
-        if (value instanceof Long number) {
+        if (Plain.comparable(value) instanceof Long number) {
             return number;
         }
         throw misfit(operation);
+    }
+
+    /** Returns a number in any form that {@link Numbers} reads. */
+    public BigDecimal decimal(Operation operation, @Nullable Object value) {
+        BigDecimal number = Numbers.of(value);
+        if (number == null) {
+            throw misfit(operation);
+        }
+        return number;
     }
 
     public List<?> list(Operation operation, @Nullable Object value) {
@@ -54,13 +65,15 @@ public record ExpectedValues(String checker, String operations, String example) 
 
     public MisfitException misfit(Operation operation) {
         String argument = Edn.text(operation.argument());
+        String call = operation.argument() == null ? "the " + operation.f() : operation.f() + " " + argument;
         return new MisfitException("event %s: %s; expected %s"
                 .formatted(
                         operation.completion().map(Event::index).orElseGet(operation::invokedAt),
                         operation.completion().isEmpty()
                                 ? operation.f() + " has the value " + argument
-                                : "%s %s completed with %s"
-                                        .formatted(operation.f(), argument, Edn.text(operation.result())),
+                                : call
+                                        + (operation.argument() == null ? " returned " : " completed with ")
+                                        + Edn.text(operation.result()),
                         example));
     }
 }

@@ -22,6 +22,7 @@ public final class FilteredAudit implements Audit {
     /** How many operations of each other type may have changed the object. */
     private final TreeMap<String, Long> others = new TreeMap<>();
 
+    private final Unjudged failed = new Unjudged();
     private boolean violated;
 
     /**
@@ -49,6 +50,7 @@ public final class FilteredAudit implements Audit {
         if (types.contains(operation.f())) {
             audit.ends(operation);
         } else if (operation.outcome() == Outcome.FAIL) {
+            failed.add("the failed operation " + operation.f(), operation.invokedAt());
             others.computeIfPresent(operation.f(), (_, number) -> number == 1 ? null : number - 1);
         }
     }
@@ -65,7 +67,7 @@ public final class FilteredAudit implements Audit {
 
     @Override
     public Unjudged unjudged() {
-        return audit.unjudged();
+        return new Unjudged().addAll(audit.unjudged()).addAll(failed);
     }
 
     @Override

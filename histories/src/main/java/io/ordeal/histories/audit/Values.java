@@ -28,6 +28,15 @@ public final class Values {
 
     private Values() {}
 
+    /** Returns the name of an account or a field. It is the same for 7 and "7", and for :a and "a", since the keys of JSON are always text. */
+    public static String name(@Nullable Object value) {
+        return switch (value) {
+            case Keyword(String name) -> name;
+            case String text -> text;
+            case null, default -> Edn.text(Plain.comparable(value));
+        };
+    }
+
     /** Returns the element that an operation adds. */
     public static Object argument(Invocation invocation) {
         Object value = Plain.comparable(invocation.value());

@@ -5,9 +5,12 @@ import io.ordeal.histories.audit.AuditByKey;
 import io.ordeal.histories.audit.Auditing;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
+import io.ordeal.histories.checker.UnreadValues.Unread;
 import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Plain;
 import io.ordeal.histories.op.Unjudged;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +22,7 @@ import java.util.function.Supplier;
  * @param online whether the audit can tell that a violation is certain before the history ends
  * @param one begins to audit one object
  * @param several begins to audit several objects, whose values are {@code [key value]}
+ * @param unread the values that the audit never looks at; empty if it counts all that it leaves out by itself
  */
 record AuditChecker(
         String name,
@@ -26,39 +30,47 @@ record AuditChecker(
         boolean readsValues,
         boolean online,
         Supplier<Audit> one,
-        Supplier<Audit> several)
+        Supplier<Audit> several,
+        Optional<Unread> unread)
         implements Checker {
 
     /** A checker that audits each object by itself, also while a run goes on. */
     AuditChecker(String name, Supplier<Audit> audit, String description) {
-        this(name, description, true, true, audit, () -> new AuditByKey(audit));
+        this(name, description, true, true, audit, () -> new AuditByKey(audit), Optional.empty());
     }
 
     /** Returns the same checker for an audit that is certain only at the end of a history. */
     AuditChecker offline() {
-        return new AuditChecker(name, description, readsValues, false, one, several);
+        return new AuditChecker(name, description, readsValues, false, one, several, unread);
     }
 
     /** Returns the same checker for an audit whose values need not be {@code [key value]}. */
     AuditChecker withoutKeys() {
-        return new AuditChecker(name, description, false, online, one, several);
+        return new AuditChecker(name, description, false, online, one, several, unread);
     }
 
     /** Returns the same checker with another audit of several objects. */
     AuditChecker byKey(Supplier<Audit> audit) {
-        return new AuditChecker(name, description, readsValues, online, one, audit);
+        return new AuditChecker(name, description, readsValues, online, one, audit, unread);
+    }
+
+    /** Returns the same checker for an audit that never looks at the arguments of some operations, and at the results of others. */
+    AuditChecker ignoring(Unread values) {
+        return new AuditChecker(name, description, readsValues, online, one, several, Optional.of(values));
     }
 
     @Override
     public Check begin(boolean byKey, Limits limits) {
         Auditing auditing = auditing(byKey);
+        Optional<UnreadValues> values = unread.map(it -> new UnreadValues(it, byKey && readsValues));
         return new Check() {
             @Override
             public void accept(Event event) {
                 if (event instanceof Invocation invocation && !byKey && readsValues()) {
                     Independent.requireOneObject(invocation);
                 }
-                auditing.accept(event);
+                auditing.accept(comparable(event));
+                values.ifPresent(it -> it.accept(event));
             }
 
             @Override
@@ -68,7 +80,9 @@ record AuditChecker(
 
             @Override
             public Unjudged unjudged() {
-                return auditing.unjudged();
+                var all = new Unjudged().addAll(auditing.unjudged());
+                values.ifPresent(it -> all.addAll(it.unjudged()));
+                return all;
             }
         };
     }
@@ -76,11 +90,27 @@ record AuditChecker(
     /** The same pass as {@link #begin}; its finding is final as soon as a violation is certain. */
     @Override
     public Optional<OnlineCheck> beginOnline(boolean byKey) {
-        return online ? online(auditing(byKey)) : Optional.empty();
+        return online
+                ? online(auditing(byKey)).map(check -> event -> check.accept(comparable(event)))
+                : Optional.empty();
     }
 
     static Optional<OnlineCheck> online(Auditing auditing) {
         return Optional.of(new Online(auditing));
+    }
+
+    /** Returns the same event with 7 in place of 7.0, so that no audit takes them for two values. */
+    @SuppressWarnings("ReferenceEquality") // A value that needs no change is returned as it is.
+    private static Event comparable(Event event) {
+        Object value = Plain.comparable(event.value());
+        return switch (event) {
+            case Invocation it
+            when value != it.value() -> new Invocation(it.index(), it.time(), it.process(), it.f(), value);
+            case Completion it
+            when value != it.value() ->
+                new Completion(it.index(), it.time(), it.process(), it.outcome(), it.f(), value, it.error());
+            default -> event;
+        };
     }
 
     private Auditing auditing(boolean byKey) {

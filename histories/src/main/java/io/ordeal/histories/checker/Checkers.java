@@ -1,12 +1,16 @@
 package io.ordeal.histories.checker;
 
+import static io.ordeal.histories.checker.UnreadValues.Unread.argumentsOf;
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.histories.audit.BankRules;
 import io.ordeal.histories.audit.StatsAudit;
 import io.ordeal.histories.check.Algorithm;
+import io.ordeal.histories.checker.UnreadValues.Unread;
 import io.ordeal.histories.datatype.auth.PermissionAudit;
 import io.ordeal.histories.datatype.bank.BankAudit;
 import io.ordeal.histories.datatype.counter.CounterAudit;
+import io.ordeal.histories.datatype.counter.EventualCounterAudit;
 import io.ordeal.histories.datatype.ids.IdOrderAudit;
 import io.ordeal.histories.datatype.ids.UniqueIdsAudit;
 import io.ordeal.histories.datatype.list.ListAudit;
@@ -35,48 +39,85 @@ import java.util.function.Function;
 /** The checkers by name. To add one, write a {@link Checker} and add a line to {@link #ALL}. */
 public final class Checkers {
 
+    private static final Unread READS = argumentsOf("read");
+    private static final Unread QUEUES = argumentsOf("dequeue", "drain", "read");
+
     private static final List<Function<Options, Checker>> ALL = List.of(
             options -> new LinearizabilityChecker<>(options.model(), options.algorithm()),
             _ -> new AuditChecker(
                             "set", SetAudit::begin, "The final read has every element that was added, and no other")
+                    .ignoring(READS)
                     .offline(),
             _ -> new AuditChecker(
-                    "set-full",
-                    SetFullAudit::begin,
-                    "Every element that was added is read in the end, and never twice"),
+                            "set-full",
+                            SetFullAudit::begin,
+                            "Every element that was added is read in the end, and never twice")
+                    .ignoring(READS),
             _ -> new AuditChecker(
-                    "set-full-linearizable",
-                    SetFullAudit::linearizable,
-                    "The same, and every later read has the element"),
+                            "set-full-linearizable",
+                            SetFullAudit::linearizable,
+                            "The same, and every later read has the element")
+                    .ignoring(READS),
             _ -> new AuditChecker(
-                    "counter", CounterAudit::begin, "Every read is within the bounds that concurrent additions allow"),
+                            "counter",
+                            CounterAudit::begin,
+                            "Every read is within the bounds that concurrent additions allow")
+                    .ignoring(READS),
             _ -> new AuditChecker(
-                    "queue", QueueAudit::begin, "Every element that is dequeued was enqueued before, and as often"),
+                            "counter-eventual",
+                            EventualCounterAudit::begin,
+                            "The reads that are marked final have the sum of the additions")
+                    .offline()
+                    .ignoring(argumentsOf()),
+            _ -> new AuditChecker(
+                            "queue",
+                            QueueAudit::begin,
+                            "Every element that is dequeued was enqueued before, and as often")
+                    .ignoring(QUEUES),
             _ -> new AuditChecker(
                             "total-queue",
                             TotalQueueAudit::begin,
                             "Every element that was enqueued is dequeued in the end")
+                    .ignoring(QUEUES)
                     .offline(),
-            _ -> new AuditChecker("unique-ids", UniqueIdsAudit::begin, "No identifier is generated twice"),
-            _ -> new AuditChecker("watch", WatchOrderAudit::new, "Watches return every change once, in order"),
-            _ -> new AuditChecker("append", ListAudit::begin, "No append is lost or doubled, and reads agree"),
-            _ -> new AuditChecker("ttl", ExpiryAudit::new, "Elements with a TTL disappear in time, everywhere at once"),
+            _ -> new AuditChecker("unique-ids", UniqueIdsAudit::begin, "No identifier is generated twice")
+                    .ignoring(argumentsOf("generate")),
+            _ -> new AuditChecker("watch", WatchOrderAudit::new, "Watches return every change once, in order")
+                    .ignoring(argumentsOf()),
+            _ -> new AuditChecker("append", ListAudit::begin, "No append is lost or doubled, and reads agree")
+                    .ignoring(READS),
+            _ -> new AuditChecker("ttl", ExpiryAudit::new, "Elements with a TTL disappear in time, everywhere at once")
+                    .ignoring(argumentsOf()),
             _ -> new AuditChecker(
-                    "lock", LeasedLockAudit::new, "A lock with a TTL has one holder at a time, and fencing works"),
-            _ -> new AuditChecker("fifo-queue", FifoAudit::begin, "First in, first out, and nothing lost"),
+                            "lock",
+                            LeasedLockAudit::new,
+                            "A lock with a TTL has one holder at a time, and fencing works")
+                    .ignoring(argumentsOf("break").andResultsOf("break")),
+            _ -> new AuditChecker("fifo-queue", FifoAudit::begin, "First in, first out, and nothing lost")
+                    .ignoring(QUEUES.readingUnknownResultsOf("dequeue", "drain")),
             _ -> new AuditChecker(
-                    "at-least-once",
-                    DeliveryAudit::atLeastOnce,
-                    "Every element of a queue is delivered before that is empty"),
-            _ -> new AuditChecker("exactly-once", DeliveryAudit::exactlyOnce, "The same, and none is delivered twice"),
-            _ -> new AuditChecker("mutual-exclusion", MutexAudit::begin, "A lock has one holder at a time"),
-            _ -> new AuditChecker("bank", BankAudit::begin, "Transfers between accounts leave their total as it is"),
+                            "at-least-once",
+                            DeliveryAudit::atLeastOnce,
+                            "Every element of a queue is delivered before that is empty")
+                    .ignoring(QUEUES.readingUnknownResultsOf("dequeue", "drain")),
+            _ -> new AuditChecker("exactly-once", DeliveryAudit::exactlyOnce, "The same, and none is delivered twice")
+                    .ignoring(QUEUES.readingUnknownResultsOf("dequeue", "drain")),
+            _ -> new AuditChecker("mutual-exclusion", MutexAudit::begin, "A lock has one holder at a time")
+                    .ignoring(argumentsOf("release", "break")),
+            options -> new AuditChecker(
+                            "bank",
+                            () -> BankAudit.begin(options.bank()),
+                            "Transfers between accounts leave their total as it is")
+                    .ignoring(READS.andResultsOf("open", "transfer")),
             _ -> new AuditChecker("log", LogAudit::begin, "A log keeps what was appended, each element at its offset")
                     .byKey(LogAudit::beginByKey),
+            _ -> new AuditChecker("auth", PermissionAudit::new, "Users can do what they were granted, and nothing else")
+                    .ignoring(argumentsOf()),
             _ -> new AuditChecker(
-                    "auth", PermissionAudit::new, "Users can do what they were granted, and nothing else"),
-            _ -> new AuditChecker(
-                    "membership", MemberAudit::new, "Members are known from their addition on, with ids of their own"),
+                            "membership",
+                            MemberAudit::new,
+                            "Members are known from their addition on, with ids of their own")
+                    .ignoring(argumentsOf()),
             options -> new TransactionChecker(DataType.LIST, options.consistency(), options.assumption()),
             options -> new TransactionChecker(DataType.REGISTER, options.consistency(), options.assumption()),
             _ -> new AuditChecker(
@@ -86,7 +127,8 @@ public final class Checkers {
                     .offline()
                     .withoutKeys()
                     .byKey(DurabilityAudit::new),
-            _ -> new AuditChecker("increasing-ids", IdOrderAudit::begin, "Identifiers only grow"),
+            _ -> new AuditChecker("increasing-ids", IdOrderAudit::begin, "Identifiers only grow")
+                    .ignoring(argumentsOf("generate", "read")),
             _ -> new AuditChecker("stats", StatsAudit::new, "Every kind of operation succeeds at least once")
                     .offline()
                     .withoutKeys());
@@ -100,8 +142,18 @@ public final class Checkers {
      * @param algorithm of the search, for {@code linearizable}
      * @param consistency what is expected of transactions, for {@code list-append} and {@code rw-register}
      * @param assumption about single registers, for {@code rw-register}
+     * @param bank the rules of the accounts, for {@code bank}
      */
-    public record Options(Model<?> model, Algorithm algorithm, ConsistencyModel consistency, KeyAssumption assumption) {
+    public record Options(
+            Model<?> model,
+            Algorithm algorithm,
+            ConsistencyModel consistency,
+            KeyAssumption assumption,
+            BankRules bank) {
+
+        public Options(Model<?> model, Algorithm algorithm, ConsistencyModel consistency, KeyAssumption assumption) {
+            this(model, algorithm, consistency, assumption, BankRules.STANDARD);
+        }
 
         public Options(Model<?> model, Algorithm algorithm) {
             this(model, algorithm, ConsistencyModel.STRICT_SERIALIZABLE);

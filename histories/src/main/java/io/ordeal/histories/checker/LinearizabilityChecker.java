@@ -8,10 +8,13 @@ import io.ordeal.histories.check.Linearizable;
 import io.ordeal.histories.check.Monitor;
 import io.ordeal.histories.check.Notice;
 import io.ordeal.histories.check.Verdict;
+import io.ordeal.histories.checker.UnreadValues.Unread;
 import io.ordeal.histories.model.Model;
+import io.ordeal.histories.model.Models;
 import io.ordeal.histories.model.WithInitialState;
 import io.ordeal.histories.model.WithInitialState.Certainty;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Optional;
 
 /** Looks for a linearization of a history: an order of its operations that the model allows. */
@@ -37,7 +40,20 @@ public record LinearizabilityChecker<S>(Model<S> model, Algorithm algorithm) imp
     @Override
     public Check begin(boolean byKey, Limits limits) {
         Linearizable<S> linearizable = new Linearizable<>(model, limits, algorithm);
-        return new Search(model, byKey || model.isMap() ? linearizable.beginEach() : linearizable.begin());
+        boolean hasKeys = byKey || model.isMap();
+        return new Search(
+                model, hasKeys ? linearizable.beginEach() : linearizable.begin(), new UnreadValues(unread(), hasKeys));
+    }
+
+    /** Returns the values that a bundled model never looks at. */
+    private Unread unread() {
+        return switch (model.name()) {
+            case "mutex" -> Unread.argumentsOf("acquire", "release").andResultsOf("acquire", "release");
+            case "multi-register" -> Unread.argumentsOf();
+            case String name
+            when Models.operationsByName().containsKey(name) -> Unread.argumentsOf("read", "get", "dequeue", "pop");
+            default -> Unread.argumentsOf();
+        };
     }
 
     @Override
@@ -57,11 +73,17 @@ public record LinearizabilityChecker<S>(Model<S> model, Algorithm algorithm) imp
         };
     }
 
-    private record Search(Model<?> model, Checking<?> checking) implements Check {
+    private record Search(Model<?> model, Checking<?> checking, UnreadValues values) implements Check {
 
         @Override
         public void accept(Event event) {
             checking.accept(event);
+            values.accept(event);
+        }
+
+        @Override
+        public Unjudged unjudged() {
+            return values.unjudged();
         }
 
         @Override

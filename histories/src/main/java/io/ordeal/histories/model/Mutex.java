@@ -29,7 +29,8 @@ public record Mutex() implements Model<Boolean> {
 
     @Override
     public Transition<Boolean> certain(String f, @Nullable Object argument, @Nullable Object result) {
-        return possible(f, argument);
+        Transition<Boolean> toggle = possible(f, argument);
+        return Boolean.FALSE.equals(result) ? Transition.passing() : toggle; // It was refused.
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class RandomClients {
     private static final long TICK = 1_000_000;
 
     private final SplittableRandom random;
-    private final SimulatedObject thing;
+    private final SharedObject thing;
     private final double crashes;
     private final List<Event> events = new ArrayList<>();
     private final TreeMap<Integer, Call> running = new TreeMap<>();
@@ -31,7 +31,21 @@ public final class RandomClients {
     private long nextProcess;
 
     /** What the clients use. */
-    public interface SimulatedObject {
+    public interface SharedObject {
+
+        /** Returns the next operation of a process. */
+        Todo next(SplittableRandom random, long process);
+
+        /** Performs an operation just before the event with the index {@code moment}; returns empty if it fails. */
+        Optional<Done> act(Todo todo, long process, long moment);
+
+        /** Returns a false result. */
+        @Nullable
+        Object falsify(SplittableRandom random, String f, @Nullable Object actual);
+    }
+
+    /** An object that knows neither clients nor time. */
+    public interface SimulatedObject extends SharedObject {
 
         /** Returns the next operation. */
         Todo next(SplittableRandom random);
@@ -39,9 +53,15 @@ public final class RandomClients {
         /** Performs an operation; returns empty if it fails. */
         Optional<Done> act(String f, @Nullable Object argument);
 
-        /** Returns a false result. */
-        @Nullable
-        Object falsify(SplittableRandom random, String f, @Nullable Object actual);
+        @Override
+        default Todo next(SplittableRandom random, long process) {
+            return next(random);
+        }
+
+        @Override
+        default Optional<Done> act(Todo todo, long process, long moment) {
+            return act(todo.f(), todo.argument());
+        }
     }
 
     public record Todo(String f, @Nullable Object argument) {}
@@ -60,7 +80,7 @@ public final class RandomClients {
         }
     }
 
-    private RandomClients(SplittableRandom random, SimulatedObject thing, int operations, double crashes) {
+    private RandomClients(SplittableRandom random, SharedObject thing, int operations, double crashes) {
         this.random = random;
         this.thing = thing;
         this.operations = operations;
@@ -68,7 +88,7 @@ public final class RandomClients {
     }
 
     /** Returns a small history of {@code thing}, with the actual outcomes or with some that are false. */
-    public static List<Event> of(SplittableRandom random, SimulatedObject thing, boolean truly) {
+    public static List<Event> of(SplittableRandom random, SharedObject thing, boolean truly) {
         double crashes = random.nextInt(3) == 0 ? 0 : random.nextDouble() * 0.4;
         var deeds = new RandomClients(random, thing, 4 + random.nextInt(8), crashes);
         deeds.run(1 + random.nextInt(4));
@@ -98,7 +118,7 @@ public final class RandomClients {
     private void begin(int client, long process) {
         if (begun < operations) {
             begun++;
-            var call = new Call(process, thing.next(random));
+            var call = new Call(process, thing.next(random, process));
             running.put(client, call);
             events.add(new Invocation(events.size(), time(), process, call.todo.f(), call.todo.argument()));
         }
@@ -136,7 +156,7 @@ public final class RandomClients {
     private void affect(Call call) {
         if (!call.effective) {
             call.effective = true;
-            call.done = thing.act(call.todo.f(), call.todo.argument());
+            call.done = thing.act(call.todo, call.process, events.size());
         }
     }
 

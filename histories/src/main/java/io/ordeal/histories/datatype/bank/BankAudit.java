@@ -2,109 +2,239 @@ package io.ordeal.histories.datatype.bank;
 
 import io.ordeal.histories.audit.Anomalies;
 import io.ordeal.histories.audit.Audit;
+import io.ordeal.histories.audit.BankRules;
 import io.ordeal.histories.audit.ExpectedValues;
 import io.ordeal.histories.audit.Finding;
+import io.ordeal.histories.audit.Numbers;
 import io.ordeal.histories.audit.Phrases;
-import io.ordeal.histories.format.Edn;
+import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.model.MisfitException;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
-import java.util.LinkedHashMap;
+import io.ordeal.histories.op.Unjudged;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * Checks accounts between which money is moved: {@code open} of {@code [account amount]} gives an account its first balance, {@code transfer} of
- * {@code [from to amount]} changes two balances, and {@code read} returns all balances as a map. Their total stays the same, and none is negative. In a
- * history that opens no accounts, such as those of Jepsen's {@code bank}, the first read tells the total.
+ * {@code [from to amount]} or {@code {:from :to :amount}} changes two balances, and {@code read} returns all balances. Like Jepsen's {@code bank}, it finds wrong
+ * totals, negative balances, balances of nil and unknown accounts. It does not follow single transfers.
+ *
+ * <p>If neither the {@link BankRules} nor the opens tell the total, it is the one that most reads find.
  */
 public final class BankAudit implements Audit {
 
-    private static final ExpectedValues EXPECTED =
-            new ExpectedValues("bank", "open, transfer and read", "read of {a 5 b 15}, and open of [a 10]");
+    static final ExpectedValues EXPECTED = new ExpectedValues(
+            "bank",
+            "open, transfer and read",
+            "a read to return each balance once, as in {a 5, b 15} or [5 15], and open of [a 10]");
 
+    private static final String WRONG_TOTAL = "wrong total";
+    private static final String WRONG_NUMBER = "read with a wrong number of accounts";
+    private static final int TRANSFER_PARTS = 3;
+
+    private final BankRules rules;
     private final Anomalies anomalies = new Anomalies();
-    private final Map<Object, Long> opened = new LinkedHashMap<>();
-    private @Nullable Operation first;
+    private final Unjudged unjudged = new Unjudged();
+    private final OpenedAccounts opened = new OpenedAccounts();
+    private final KnownAccounts known;
+    /** Of the reads that ended before any account was opened. */
+    private final Votes<BigDecimal> totals = new Votes<>();
+    /** Of those reads, if they are lists. */
+    private final Votes<Integer> sizes = new Votes<>();
+    /** Reads whose total depends on the outcome of a pending open. */
+    private final List<Balances> waiting = new ArrayList<>();
 
-    private BankAudit() {}
+    private int pendingOpens;
+    private boolean anyBalance;
+    private boolean isOver;
+
+    private BankAudit(BankRules rules) {
+        this.rules = rules;
+        this.known = new KnownAccounts(rules.accounts());
+    }
+
+    /** Begins to audit accounts with the {@linkplain BankRules#STANDARD standard rules}. */
+    public static Audit begin() {
+        return begin(BankRules.STANDARD);
+    }
 
     /** Begins to audit accounts. */
-    public static Audit begin() {
-        return new BankAudit();
+    public static Audit begin(BankRules rules) {
+        return new BankAudit(rules);
     }
 
     @Override
     public void begins(Invocation invocation) {
-        if (!List.of("open", "transfer", "read").contains(invocation.f())) {
-            throw EXPECTED.unknown(invocation);
+        switch (invocation.f()) {
+            case "open" -> pendingOpens++;
+            case "transfer" -> transferBegins(invocation);
+            case "read" -> {}
+            default -> throw EXPECTED.unknown(invocation);
+        }
+    }
+
+    private void transferBegins(Invocation transfer) {
+        List<?> accounts = switch (transfer.value()) {
+            case List<?> parts when parts.size() == TRANSFER_PARTS -> parts.subList(0, 2);
+            case Map<?, ?> fields ->
+                fields.entrySet().stream()
+                        .filter(field -> List.of("from", "to").contains(Values.name(field.getKey())))
+                        .map(Map.Entry::getValue)
+                        .toList();
+            case null, default -> List.of();
+        };
+        if (accounts.size() == 2) {
+            accounts.forEach(account -> known.name(Values.name(account)));
+        } else {
+            known.nameAny();
+        }
+        if (transfer.value() != null) {
+            unjudged.add("what each transfer moves", transfer.index());
         }
     }
 
     @Override
     public void ends(Operation operation) {
-        if (operation.outcome() != Outcome.OK) {
-            return;
-        }
-        switch (operation.f()) {
-            case "open" -> {
-                List<?> account = EXPECTED.list(operation, operation.argument(), 2);
-                opened.put(String.valueOf(account.getFirst()), EXPECTED.number(operation, account.getLast()));
+        if (operation.f().equals("open")) {
+            pendingOpens--;
+            known.name(opened.add(operation));
+        } else if (operation.outcome() == Outcome.OK) {
+            anomalies.count(operation.f());
+            if (operation.f().equals("read")) {
+                read(Balances.of(operation));
             }
-            case "read" -> read(operation);
-            default -> anomalies.count("transfer");
+        }
+        if (pendingOpens == 0) {
+            waiting.forEach(this::checkTotal);
+            waiting.clear();
         }
     }
 
-    private void read(Operation read) {
-        if (!(read.result() instanceof Map<?, ?> balances)) {
-            throw EXPECTED.misfit(read);
+    private void read(Balances balances) {
+        Operation read = balances.read();
+        anyBalance |= balances.size() > 0;
+        for (String account : balances.nil()) {
+            anomalies.add("missing balance", "Every account has a balance.", read, "found nil in account " + account);
         }
-        anomalies.count("read");
-        long total = 0;
-        for (Map.Entry<?, ?> account : balances.entrySet()) {
-            long balance = EXPECTED.number(read, account.getValue());
-            total += balance;
-            if (balance < 0) {
+        balances.byAccount().forEach((account, balance) -> {
+            if (balance.signum() < 0 && !rules.negativeBalances()) {
                 anomalies.add(
                         "negative balance",
                         "No transfer may take more than an account has.",
                         read,
-                        "found %s in account %s".formatted(balance, Edn.text(account.getKey())));
+                        "found %s in account %s".formatted(balance, account));
+            }
+        });
+        if (balances.nil().isEmpty()) {
+            waiting.add(balances);
+            if (!balances.byPosition()) {
+                known.read(balances);
             }
         }
-        long expected = expected(total);
-        if (total != expected) {
-            String why = first == null || !opened.isEmpty()
-                    ? "%s hold %s together, and transfers only move money, so every read must find that."
-                            .formatted(Phrases.several(opened.size(), "account"), expected)
-                    : "Because %s, every other read must find that, too: transfers only move money."
-                            .formatted(Phrases.did(first, "found " + expected + " in all accounts"));
-            Operation[] cited = first == null || !opened.isEmpty() ? new Operation[0] : new Operation[] {first};
-            anomalies.add("wrong total", why, read, "found " + total, cited);
-        }
-        first = first == null ? read : first;
     }
 
-    private long expected(long total) {
-        if (!opened.isEmpty()) {
-            return opened.values().stream().mapToLong(Long::longValue).sum();
+    private void checkTotal(Balances balances) {
+        if (opened.isEmpty()) {
+            totals.add(balances.total(), balances.read());
+            if (balances.byPosition()) {
+                sizes.add(balances.size(), balances.read());
+            }
+            return;
         }
-        return first == null || !(first.result() instanceof Map<?, ?> balances)
-                ? total
-                : balances.values().stream()
-                        .mapToLong(balance -> balance instanceof Long number ? number : 0)
-                        .sum();
+        List<BigDecimal> amounts = opened.seenBy(balances);
+        BigDecimal expected = Numbers.normal(amounts.stream().reduce(BigDecimal.ZERO, BigDecimal::add));
+        if (!balances.total().equals(expected)) {
+            anomalies.add(
+                    WRONG_TOTAL,
+                    "%s %s %s together, and transfers only move money, so every read must find that."
+                            .formatted(
+                                    Phrases.several(amounts.size(), "account"),
+                                    amounts.size() == 1 ? "holds" : "hold",
+                                    expected),
+                    balances.read(),
+                    "found " + balances.total());
+        }
     }
 
     @Override
     public boolean isViolated() {
-        return anomalies.found();
+        return anomalies.found() || totals.differ() || sizes.differ();
     }
 
     @Override
     public Finding finding() {
-        return anomalies.finding("the total stayed the same", "read", "transfer");
+        if (!isOver) {
+            isOver = true;
+            compareTotals();
+            compareSizes();
+            known.report(!opened.isEmpty(), anomalies);
+        }
+        Finding finding = anomalies.finding("the total stayed the same", "read", "transfer");
+        if (finding instanceof Finding.Valid && !anyBalance) {
+            return new Finding.Unknown("no read found an account, so the history proves nothing", finding.evidence());
+        }
+        boolean knowsTotal = rules.total().isPresent() || !opened.isEmpty();
+        return finding instanceof Finding.Valid && !knowsTotal && anomalies.counted("read") == 1
+                ? new Finding.Unknown(
+                        "there is only one read, and nothing to compare its total with; give the total with --total",
+                        finding.evidence())
+                : finding;
+    }
+
+    private void compareTotals() {
+        if (!opened.isEmpty()) {
+            rules.total().filter(total -> !total.equals(opened.total())).ifPresent(total -> {
+                throw new MisfitException("the total is given as %s, but the history opens accounts with %s"
+                        .formatted(total, opened.total()));
+            });
+            blameTotals(BigDecimal.ZERO, "No account had been opened yet.", Optional.empty());
+        } else if (rules.total().isPresent()) {
+            String because =
+                    "The accounts hold %s together, and transfers only move money, so every read must find that.";
+            blameTotals(rules.total().get(), because.formatted(rules.total().get()), Optional.empty());
+        } else {
+            totals.mostCommon().ifPresent(total -> {
+                String because = "Because %s, every other read must find that, too: transfers only move money."
+                        .formatted(agreed(totals, total, "found " + total + " in all accounts"));
+                blameTotals(total, because, totals.example(total));
+            });
+        }
+    }
+
+    private void blameTotals(BigDecimal right, String because, Optional<Operation> example) {
+        Operation[] cited = example.stream().toArray(Operation[]::new);
+        long more = totals.forOthers(
+                right, (total, read) -> anomalies.add(WRONG_TOTAL, because, read, "found " + total, cited));
+        anomalies.addUnexplained(WRONG_TOTAL, more);
+    }
+
+    /** A list names no accounts, but has a balance for each. */
+    private void compareSizes() {
+        boolean isListed = !rules.accounts().isEmpty();
+        int right = isListed ? rules.accounts().size() : sizes.mostCommon().orElse(0);
+        String accounts = Phrases.several(right, "account");
+        String because = "Because %s, every read must find as many."
+                .formatted(isListed ? "the test has " + accounts : agreed(sizes, right, "found " + accounts));
+        long more = sizes.forOthers(right, (size, read) -> anomalies.add(WRONG_NUMBER, because, read, "found " + size));
+        anomalies.addUnexplained(WRONG_NUMBER, more);
+    }
+
+    /** Returns text such as {@code process 2 found 60 (events 4 and 5), as did 2 more reads}. */
+    private static <T> String agreed(Votes<T> votes, T value, String found) {
+        long more = votes.count(value) - 1;
+        return votes.example(value)
+                .map(read ->
+                        Phrases.did(read, found) + (more == 0 ? "" : ", as did " + Phrases.several(more, "more read")))
+                .orElseGet(() -> Phrases.several(votes.count(value), "read") + " " + found);
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 }

@@ -9,6 +9,7 @@ import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.FinalRead;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import java.math.BigInteger;
@@ -29,6 +30,9 @@ import java.util.Map;
  */
 public final class CounterAudit implements Audit {
 
+    private static final String CONVERGING =
+            ". Some reads are marked final?: if the counter only has to converge, use --checker counter-eventual";
+
     /** Of all adds so far, except those that failed. */
     private final Sum begun = new Sum();
 
@@ -42,6 +46,7 @@ public final class CounterAudit implements Audit {
     private final List<BadRead> bad = new ArrayList<>();
     private long reads;
     private long badReads;
+    private boolean hasFinalReads;
 
     /** @param undecided the reads that are out of bounds or not, depending on the outcome */
     private record PendingAdd(BigInteger amount, List<BoundedRead> undecided) {}
@@ -61,6 +66,7 @@ public final class CounterAudit implements Audit {
             pending.add(amount);
             adding.put(invocation.index(), new PendingAdd(amount, new ArrayList<>()));
         } else {
+            hasFinalReads |= FinalRead.is(invocation);
             reading.put(invocation.index(), acknowledged.copy());
         }
     }
@@ -145,13 +151,14 @@ public final class CounterAudit implements Audit {
         if (badReads > 0) {
             String first = bad.getFirst().toString();
             return new Finding.Invalid(
-                    "%s of %s %s out of bounds. %s%s"
+                    "%s of %s %s out of bounds. %s%s%s"
                             .formatted(
                                     Phrases.figure(badReads),
                                     Phrases.several(reads, "read"),
                                     Phrases.are(badReads),
                                     Character.toUpperCase(first.charAt(0)),
-                                    first.substring(1)),
+                                    first.substring(1),
+                                    hasFinalReads ? CONVERGING : ""),
                     evidence);
         }
         if (reads == 0) {

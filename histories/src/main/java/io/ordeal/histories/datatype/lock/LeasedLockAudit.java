@@ -13,13 +13,12 @@ import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
-import java.util.ArrayList;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +57,13 @@ public class LeasedLockAudit implements Audit {
     /** Successful writes by their index. */
     private final TreeMap<Long, Operation> writes = new TreeMap<>();
 
+    private final TreeMap<Long, Holder> byIndex = new TreeMap<>();
+    /** The successful write with the greatest fencing index. */
+    private final Greatest<Operation> written = new Greatest<>(Comparator.comparingLong(LeasedLockAudit::fence));
+    /** How many releases of each holder have begun, without those that failed. */
+    private final Map<@Nullable Object, Integer> releases = new LinkedHashMap<>();
+
+    private final Unjudged unjudged = new Unjudged();
     private boolean broken;
 
     /** A client that has acquired the lock. */
@@ -82,16 +88,25 @@ public class LeasedLockAudit implements Audit {
     public void begins(Invocation invocation) {
         switch (invocation.f()) {
             case "acquire", "write" -> {}
-            case "release" -> active.remove(holders.get(invocation.value()));
+            case "release" -> {
+                Object name = invocation.value();
+                active.remove(holders.get(name));
+                releases.merge(name, 1, Integer::sum);
+            }
             case "break" -> broken = true;
             default -> throw EXPECTED.unknown(invocation);
         }
         latest.begins(invocation);
+        written.begins(invocation);
     }
 
     @Override
     public void ends(Operation operation) {
         Holder last = latest.before(operation);
+        Operation lastWrite = written.before(operation);
+        if (operation.outcome() == Outcome.FAIL && operation.f().equals("release")) {
+            releases.merge(operation.argument(), -1, Integer::sum);
+        }
         if (operation.outcome() != Outcome.OK) {
             return;
         }
@@ -99,7 +114,7 @@ public class LeasedLockAudit implements Audit {
         switch (operation.f()) {
             case "acquire" -> acquired(operation, last);
             case "release" -> released(operation, last);
-            case "write" -> written(operation);
+            case "write" -> written(operation, lastWrite);
             default -> {}
         }
     }
@@ -107,26 +122,51 @@ public class LeasedLockAudit implements Audit {
     private void acquired(Operation operation, @Nullable Holder last) {
         anomalies.count("grant");
         List<?> pair = EXPECTED.list(operation, operation.argument(), 2);
+        Object name = pair.getFirst();
+        if (name == null) {
+            throw EXPECTED.misfit(operation);
+        }
         var holder = new Holder(
-                Objects.requireNonNull(pair.getFirst()),
+                name,
                 EXPECTED.number(operation, operation.result()),
                 EXPECTED.number(operation, pair.getLast()),
                 operation);
-        if (last != null && holder.index() <= last.index()) {
-            anomalies.add(
-                    "stale fencing token",
-                    last.because() + "everyone who asks for it later gets a greater index.",
-                    operation,
-                    "got index " + holder.index(),
-                    last.acquired());
+        var others = new LinkedHashSet<>(active);
+        if (checkIndex(holder, last)) {
+            // These were answered earlier but granted later, so it does not matter whether they have released the lock.
+            others.addAll(byIndex.tailMap(holder.index(), false).values());
         }
-        for (Holder other : new ArrayList<>(active)) {
+        for (Holder other : others) {
             boolean later = holder.index() > other.index();
             checkAlone(later ? other : holder, later ? holder : other);
         }
         holders.put(holder.name(), holder);
+        releases.remove(holder.name());
         active.add(holder);
         latest.add(holder);
+    }
+
+    /** Returns whether a new holder has an index of its own, which is greater than the index of {@code last}. */
+    private boolean checkIndex(Holder holder, @Nullable Holder last) {
+        Holder same = byIndex.put(holder.index(), holder);
+        if (last != null && holder.index() <= last.index()) {
+            anomalies.add(
+                    "stale fencing token",
+                    last.because() + "everyone who asks for it later gets a greater index.",
+                    holder.acquired(),
+                    "got index " + holder.index(),
+                    last.acquired());
+            return false;
+        }
+        if (same != null) {
+            anomalies.add(
+                    "fencing token of two holders",
+                    same.because() + "no other holder gets that index.",
+                    holder.acquired(),
+                    "got index " + holder.index() + ", too",
+                    same.acquired());
+        }
+        return same == null;
     }
 
     /** Checks that the time of a holder is over when the next one gets the lock. */
@@ -156,12 +196,16 @@ public class LeasedLockAudit implements Audit {
     private void released(Operation release, @Nullable Holder last) {
         Holder holder = holders.get(release.argument());
         if (holder == null || broken) {
+            unjudged.add(broken ? "a release after a break" : "a release by no known holder", release.endedAt());
             return;
+        }
+        if (release.result() != null) {
+            unjudged.add("the index of a release", release.endedAt());
         }
         long ended = release.completion().orElseThrow().time();
         long end = holder.earliestEnd()
                 - clocks.between(holder.acquired().invocation().time(), ended);
-        if (release.result() == null && ended < end) {
+        if (release.result() == null && ended < end && releases.getOrDefault(holder.name(), 0) <= 1) {
             anomalies.add(
                     "lost lock",
                     holder.because() + "the lock is its own until %s.".formatted(OperationTime.seconds(end)),
@@ -179,22 +223,31 @@ public class LeasedLockAudit implements Audit {
         }
     }
 
-    private void written(Operation write) {
+    /** @param last the write with the greatest fencing index that had succeeded when this one began */
+    private void written(Operation write, @Nullable Operation last) {
         if (write.result() == null) {
+            unjudged.add("whether a write was refused rightly", write.endedAt());
             anomalies.count("refused write");
             return;
         }
         anomalies.count("write");
         long index = EXPECTED.number(write, write.result());
-        long fence = EXPECTED.number(write, write.argument());
+        long fence = fence(write);
         Map.Entry<Long, Operation> earlier = writes.floorEntry(index);
         Map.Entry<Long, Operation> later = writes.higherEntry(index);
-        if (earlier != null && EXPECTED.number(write, earlier.getValue().argument()) > fence) {
+        if (earlier != null && fence(earlier.getValue()) > fence) {
             overwritten(earlier.getValue(), write, write);
-        } else if (later != null && EXPECTED.number(write, later.getValue().argument()) < fence) {
+        } else if (later != null && fence(later.getValue()) < fence) {
             overwritten(write, later.getValue(), write);
+        } else if (last != null && fence(last) > fence) {
+            overwritten(last, write, write);
         }
         writes.put(index, write);
+        written.add(write);
+    }
+
+    private static long fence(Operation write) {
+        return EXPECTED.number(write, write.argument());
     }
 
     private void overwritten(Operation first, Operation second, Operation culprit) {
@@ -217,6 +270,11 @@ public class LeasedLockAudit implements Audit {
     @Override
     public boolean isViolated() {
         return anomalies.found();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

@@ -1,64 +1,68 @@
 package io.ordeal.histories.datatype.lock;
 
+import static io.ordeal.histories.datatype.lock.LockAnswer.EXPECTED;
+
 import io.ordeal.histories.audit.Anomalies;
 import io.ordeal.histories.audit.Audit;
 import io.ordeal.histories.audit.ClockError;
-import io.ordeal.histories.audit.ExpectedValues;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Greatest;
+import io.ordeal.histories.audit.Numbers;
 import io.ordeal.histories.audit.Phrases;
+import io.ordeal.histories.datatype.lock.Holds.Hold;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a lock has one holder at a time. A process holds it from the end of an {@code acquire} until it begins to {@code release} it; one that
- * is replaced in between may have lost it. The value of {@code acquire} may be the milliseconds after which the store takes the lock back,
- * sooner or later if clocks are wrong, as {@link ClockError} says.
+ * Checks that a lock has one holder at a time. A process holds it from the end of an {@code acquire} until it begins to {@code release} it. A holder may acquire
+ * it again, and then holds it until it has released it as often. A process that crashes, or whose write is refused, may have lost it. A {@code break} frees it, whoever has it. The value of {@code acquire}
+ * may be the milliseconds after which the store takes the lock back, sooner or later if clocks are wrong, as {@link ClockError} says.
  *
- * <p>If {@code acquire} returns a number, that is a fencing token, and no other gets the same, and later ones get greater numbers. A {@code write} with a token succeeds only if none
- * with a greater one has succeeded before.
+ * <p>If {@code acquire} returns a number, that is a fencing token. Later holders get greater ones; only a holder that acquires again may get its own. A {@code
+ * write} with a token succeeds only if none with a greater one has succeeded before.
  */
 public final class MutexAudit implements Audit {
 
-    private static final long MILLISECOND = 1_000_000L;
-
-    /** Stores and clients read their clocks in milliseconds, and not at the same moment. */
-    private static final long TOLERANCE = 5 * MILLISECOND;
-
-    private static final ExpectedValues EXPECTED = new ExpectedValues(
-            "mutual-exclusion",
-            "acquire, release and write",
-            "acquire of nil or milliseconds with nil or a number, release of nil, and write of a number");
+    private static final double NANOS_PER_MS = 1e6;
 
     private final Anomalies anomalies = new Anomalies();
-    private final ClockError clocks = new ClockError();
-    /** The latest acquire of each process that has not begun to release the lock. */
-    private final Map<Long, Holder> holders = new LinkedHashMap<>();
-
-    private final Map<Long, Operation> byToken = new LinkedHashMap<>();
-    private @Nullable Holder last;
+    private final Unjudged unjudged = new Unjudged();
+    private final Holds holds = new Holds(anomalies);
+    private final Map<Long, Client> clients = new LinkedHashMap<>();
+    private final Map<BigDecimal, Hold> byToken = new LinkedHashMap<>();
     private final Greatest<Token> granted = new Greatest<>(Token.ORDER);
     private final Greatest<Token> written = new Greatest<>(Token.ORDER);
+    private boolean anyCrashed;
+    private long now;
 
-    private static final class Holder {
-        private final Operation acquire;
-        /** The first acquire that ended after it. */
-        private @Nullable Operation next;
+    /** What is known of a process that has not crashed. */
+    private static final class Client {
+        /** The holds that it has not begun to release, the latest first. */
+        private final Deque<Hold> open = new ArrayDeque<>(1);
+        /** The position of its pending acquire. */
+        private int since;
+        /** How many releases must succeed before the store has certainly taken its token back. */
+        private long depth;
 
-        Holder(Operation acquire) {
-            this.acquire = acquire;
-        }
+        private @Nullable BigDecimal token;
     }
 
     /** An operation that has succeeded with a fencing token. */
-    private record Token(Operation operation, long number) {
-        static final Comparator<Token> ORDER = Comparator.comparingLong(Token::number);
+    private record Token(Operation operation, BigDecimal number) {
+        static final Comparator<Token> ORDER = Comparator.comparing(Token::number);
     }
 
     private MutexAudit() {}
@@ -70,105 +74,138 @@ public final class MutexAudit implements Audit {
 
     @Override
     public void disturbed(Disturbance event) {
-        clocks.disturbed(event);
+        holds.disturbed(event);
+    }
+
+    private Client client(long process) {
+        return clients.computeIfAbsent(process, _ -> new Client());
     }
 
     @Override
     public void begins(Invocation invocation) {
+        Client client = client(invocation.process());
+        now = invocation.time();
         switch (invocation.f()) {
-            case "acquire" -> granted.begins(invocation);
-            case "release" -> releases(invocation);
+            case "acquire" -> {
+                granted.begins(invocation);
+                client.since = holds.position();
+            }
+            case "release" -> {
+                if (!client.open.isEmpty()) {
+                    holds.releases(client.open.pop(), invocation.index(), now);
+                }
+            }
             case "write" -> written.begins(invocation);
+            case "break" -> holds.breakBegins(invocation);
             default -> throw EXPECTED.unknown(invocation);
         }
     }
 
-    /** Only now is it certain that the process believed all the time to have the lock. */
-    private void releases(Invocation release) {
-        Holder own = holders.remove(release.process());
-        if (own == null || own.next == null) {
-            return;
-        }
-        long now = release.time();
-        if (hasExpired(own.acquire, own.next, now) || hasExpired(own.next, own.acquire, now)) {
-            return;
-        }
-        anomalies.add(
-                "double grant",
-                "Because %s, and began to release the lock only at event %s, no other process can have it until then."
-                        .formatted(Phrases.did(own.acquire, "acquired it"), release.index()),
-                own.next,
-                "acquired it, too",
-                own.acquire);
-    }
-
-    /** Returns whether the store may have taken the lock back from {@code holder} when {@code other} got it. */
-    private boolean hasExpired(Operation holder, Operation other, long now) {
-        if (!(holder.argument() instanceof Long lease)) {
-            return false;
-        }
-        EXPECTED.requireTime(holder);
-        long begun = holder.invocation().time();
-        long error = clocks.between(begun, now);
-        return other.completion().orElseThrow().time() - begun
-                >= lease * MILLISECOND - (error == ClockError.ROUNDING ? TOLERANCE : error);
-    }
-
     @Override
     public void ends(Operation operation) {
+        Client client = client(operation.process());
         switch (operation.f()) {
-            case "acquire" -> acquired(operation, granted.before(operation));
-            case "write" -> written(operation, written.before(operation));
-            default -> {
-                if (operation.outcome() == Outcome.OK) {
-                    anomalies.count("release");
+            case "acquire" -> acquired(client, operation, granted.before(operation));
+            case "write" -> written(client, operation, written.before(operation));
+            case "break" -> {
+                holds.breakEnds(operation);
+                if (operation.outcome() == Outcome.INFO) {
+                    unjudged.add("whether holders overlap after a break of unknown outcome", operation.invokedAt());
                 }
             }
+            default -> released(client, operation);
+        }
+        if (!operation.f().equals("acquire") && operation.outcome() == Outcome.OK && !LockAnswer.isBare(operation)) {
+            unjudged.add("the result of " + operation.f(), operation.endedAt());
+        }
+        anyCrashed |= operation.outcome() == Outcome.INFO;
+        if (operation.outcome() == Outcome.INFO || (client.open.isEmpty() && client.depth == 0)) {
+            clients.remove(operation.process());
         }
     }
 
-    private void acquired(Operation acquire, @Nullable Token before) {
-        if (acquire.outcome() != Outcome.OK) {
+    private void released(Client client, Operation release) {
+        if (!LockAnswer.succeeded(release)) {
+            return;
+        }
+        anomalies.count("release");
+        if (client.depth == 0) {
+            unjudged.add("a release by a process that did not hold the lock", release.endedAt());
+        } else if (--client.depth == 0) {
+            client.token = null;
+        }
+    }
+
+    private void acquired(Client client, Operation acquire, @Nullable Token before) {
+        long lease = leaseNanos(acquire);
+        if (!LockAnswer.succeeded(acquire)) {
             return;
         }
         anomalies.count("grant");
-        if (last != null) {
-            last.next = acquire;
-        }
-        last = new Holder(acquire);
-        holders.put(acquire.process(), last);
-        if (acquire.result() instanceof Long token) {
-            if (before != null && token <= before.number()) {
-                anomalies.add(
-                        "stale fencing token",
-                        "Because %s, everyone who asks for the lock later gets a greater number."
-                                .formatted(Phrases.did(before.operation(), "got the fencing token " + before.number())),
-                        acquire,
-                        "got " + token,
-                        before.operation());
-            }
-            Operation other = byToken.putIfAbsent(token, acquire);
-            if (other != null && (before == null || token > before.number())) {
-                anomalies.add(
-                        "fencing token of two holders",
-                        "Because %s, no other holder gets that one."
-                                .formatted(Phrases.did(other, "got the fencing token " + token)),
-                        acquire,
-                        "got " + token + ", too",
-                        other);
-            }
+        var hold = new Hold(acquire, LockAnswer.of(acquire, unjudged), lease, client.since);
+        holds.granted(hold);
+        client.open.push(hold);
+        BigDecimal token = hold.answer().token();
+        if (token != null) {
+            checkToken(client, hold, token, before);
             granted.add(new Token(acquire, token));
+            client.depth = client.token == null || token.equals(client.token) ? client.depth : 0;
+            client.token = token;
+        }
+        client.depth++;
+    }
+
+    private long leaseNanos(Operation acquire) {
+        Object argument = acquire.argument();
+        BigDecimal millis = Numbers.of(argument);
+        if (millis != null && millis.signum() >= 0) {
+            return (long) (millis.doubleValue() * NANOS_PER_MS);
+        }
+        if (millis != null || argument instanceof Map<?, ?> || argument instanceof Collection<?>) {
+            throw EXPECTED.misfit(new Operation(acquire.invocation(), Optional.empty()));
+        }
+        if (argument != null) {
+            unjudged.add("the argument of acquire", acquire.invokedAt());
+        }
+        return Holds.NO_LEASE;
+    }
+
+    private void checkToken(Client client, Hold hold, BigDecimal token, @Nullable Token before) {
+        Hold other = byToken.put(token, hold);
+        boolean isOwn = token.equals(client.token) || (other != null && mayBeOfSameClient(hold, other));
+        if (before != null && token.compareTo(before.number()) < (isOwn ? 0 : 1)) {
+            anomalies.add(
+                    "stale fencing token",
+                    "Because %s, everyone who asks for the lock later gets a greater number."
+                            .formatted(Phrases.did(before.operation(), "got the fencing token " + before.number())),
+                    hold.acquire(),
+                    "got " + token,
+                    before.operation());
+        } else if (other != null && !isOwn) {
+            anomalies.add(
+                    "fencing token of two holders",
+                    "Because %s, no other holder gets that one."
+                            .formatted(Phrases.did(other.acquire(), "got the fencing token " + token)),
+                    hold.acquire(),
+                    "got " + token + ", too",
+                    other.acquire());
         }
     }
 
-    private void written(Operation write, @Nullable Token before) {
-        if (write.outcome() != Outcome.OK) {
-            holders.remove(write.process()); // It may have lost the lock, and know that.
+    /** After a crash, a client goes on as a new process, and nobody knows how often it holds the lock. */
+    private boolean mayBeOfSameClient(Hold one, Hold other) {
+        Object name = one.answer().client();
+        return anyCrashed && name != null && Objects.equals(name, other.answer().client());
+    }
+
+    private void written(Client client, Operation write, @Nullable Token before) {
+        if (!LockAnswer.succeeded(write)) {
+            client.open.clear(); // It may have lost the lock, and know that.
             return;
         }
         anomalies.count("write");
-        long token = EXPECTED.number(write, write.argument());
-        if (before != null && token < before.number()) {
+        BigDecimal token = EXPECTED.decimal(write, write.argument());
+        if (before != null && token.compareTo(before.number()) < 0) {
             anomalies.add(
                     "write of a former holder",
                     "Because %s, every later write with a smaller one is refused."
@@ -188,6 +225,36 @@ public final class MutexAudit implements Audit {
 
     @Override
     public Finding finding() {
-        return anomalies.finding("one holder at a time", "grant", "release");
+        Finding finding = anomalies.finding("one holder at a time", "grant", "release");
+        return anomalies.found()
+                ? finding
+                : doubt().<Finding>map(why -> new Finding.Unknown(why, finding.evidence()))
+                        .orElse(finding);
+    }
+
+    /** Returns why the history proves nothing, if the lock went to another process while its holder had neither released it nor crashed. */
+    private Optional<String> doubt() {
+        clients.values().forEach(client -> client.open.forEach(Hold::keep));
+        for (Client client : clients.values()) {
+            for (Hold hold : client.open.reversed()) {
+                Optional<Operation> other = holds.overtaking(hold, now);
+                if (other.isPresent()) {
+                    return Optional.of(
+                            "%s and never released it, but %s. That is a double grant, unless the first had lost the lock; the history does not say"
+                                    .formatted(
+                                            Phrases.did(hold.acquire(), "acquired the lock"),
+                                            Phrases.did(other.get(), "acquired it, too")));
+                }
+                if (!hold.hasLease()) {
+                    break; // It covers the later holds of its process.
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 }

@@ -11,6 +11,7 @@ import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the final read ({@code read}) of a set, the one that ended last, has all elements that were added
- * ({@code add}), and no others.
+ * ({@code add}, or Maelstrom's {@code broadcast}), and no others.
  *
  * <p>Like Jepsen's {@code set}, except that failures and the order of events count: an element is unexpected if every
  * add of it failed or began after the final read; it is not lost if it was added after the final read began. The
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class SetAudit implements Audit {
 
     private final Map<Object, Element> elements = new LinkedHashMap<>();
+    private final Unjudged earlierReads = new Unjudged();
     private @Nullable Span finalRead;
     private Collection<?> found = List.of();
 
@@ -50,22 +52,25 @@ public final class SetAudit implements Audit {
 
     /** Begins to audit a set. */
     public static Audit begin() {
-        return new FilteredAudit(new SetAudit(), true, "add", "read");
+        return new FilteredAudit(new SetAudit(), true, "add", "broadcast", "read");
     }
 
     @Override
     public void begins(Invocation invocation) {
-        if (invocation.f().equals("add")) {
+        if (!invocation.f().equals("read")) {
             elements.computeIfAbsent(Values.argument(invocation), _ -> new Element());
         }
     }
 
     @Override
     public void ends(Operation operation) {
-        if (operation.f().equals("add")) {
+        if (!operation.f().equals("read")) {
             addEnds(operation);
         } else if (operation.outcome() == Outcome.OK) {
             found = Values.elements(operation.completion().orElseThrow());
+            if (finalRead != null) {
+                earlierReads.add("a read before the last one", finalRead.ended());
+            }
             finalRead = Span.of(operation);
         }
     }
@@ -94,6 +99,15 @@ public final class SetAudit implements Audit {
                     "the set was never read; " + Phrases.severalWere(acknowledged, "element") + " added", nothing);
         }
         return finding(finalRead, acknowledged);
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        var all = new Unjudged().addAll(earlierReads);
+        if (finalRead != null && new LinkedHashSet<>(found).size() < found.size()) {
+            all.add("how often the last read has an element", finalRead.ended());
+        }
+        return all;
     }
 
     private Finding finding(Span read, long acknowledged) {

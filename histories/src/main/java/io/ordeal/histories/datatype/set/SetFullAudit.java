@@ -33,7 +33,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks by all reads ({@code read}) of a set what became of each element that was added ({@code add}): once it is
+ * Checks by all reads ({@code read}) of a set what became of each element that was added ({@code add}, or Maelstrom's {@code broadcast}): once it is
  * known to be in the set, reads have it, and it does not disappear. It is known when an add of it succeeds or a read
  * has it, whichever comes first.
  *
@@ -100,17 +100,17 @@ public final class SetFullAudit implements Audit {
 
     /** Begins to audit a set whose reads may be stale. */
     public static Audit begin() {
-        return new FilteredAudit(new SetFullAudit(false), true, "add", "read");
+        return new FilteredAudit(new SetFullAudit(false), true, "add", "broadcast", "read");
     }
 
     /** Begins to audit a set whose reads must not be stale. */
     public static Audit linearizable() {
-        return new FilteredAudit(new SetFullAudit(true), true, "add", "read");
+        return new FilteredAudit(new SetFullAudit(true), true, "add", "broadcast", "read");
     }
 
     @Override
     public void begins(Invocation invocation) {
-        if (invocation.f().equals("add")) {
+        if (!invocation.f().equals("read")) {
             Element element = element(Values.argument(invocation));
             element.pendingAdds++;
             if (!element.attempted) {
@@ -127,7 +127,7 @@ public final class SetFullAudit implements Audit {
 
     @Override
     public void ends(Operation operation) {
-        if (operation.f().equals("add")) {
+        if (!operation.f().equals("read")) {
             addEnds(operation);
             return;
         }
