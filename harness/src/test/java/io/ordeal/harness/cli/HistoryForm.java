@@ -36,7 +36,7 @@ enum HistoryForm {
                 entry.put("end", end.get("time"));
                 entry.put("input", entry.remove("value"));
                 entry.put("output", end.get("value"));
-                entry.put("ok", end.get("type").equals(new Keyword("ok")));
+                entry.put("ok", new Keyword("ok").equals(end.get("type")));
                 entry.remove("type");
             }
             entries.add(entry);

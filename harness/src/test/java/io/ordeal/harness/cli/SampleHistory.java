@@ -37,7 +37,7 @@ final class SampleHistory {
     static List<Map<String, @Nullable Object>> entries(List<String> operations) {
         var entries = new ArrayList<Map<String, @Nullable Object>>();
         for (String operation : operations) {
-            String[] sides = operation.split(" -> ");
+            String[] sides = operation.split(" -> ", 2);
             String[] call = sides[0].split(" ", 3);
             boolean hasResult = sides.length > 1 && !List.of("fail", "info").contains(sides[1]);
             entries.add(entry(entries.size(), call, "invoke", call[2]));

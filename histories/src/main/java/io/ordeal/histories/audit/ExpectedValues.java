@@ -49,6 +49,14 @@ public record ExpectedValues(String checker, String operations, String example) 
         return number;
     }
 
+    /** Returns a value that may be anything but nil. */
+    public Object element(Operation operation, @Nullable Object value) {
+        if (value == null) {
+            throw misfit(operation);
+        }
+        return value;
+    }
+
     public List<?> list(Operation operation, @Nullable Object value) {
         if (value instanceof List<?> list) {
             return list;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.ordeal.histories.audit.StatsEvidence.OfKind;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Unjudged;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class StatsAudit implements Audit {
 
     private final Map<String, Count> kinds = new TreeMap<>();
     private final Count all = new Count();
+    private final Unjudged unjudged = new Unjudged();
 
     private static final class Count {
         private long ok;
@@ -51,8 +53,16 @@ public final class StatsAudit implements Audit {
 
     @Override
     public void ends(Operation operation) {
+        if (operation.argument() != null || operation.result() != null) {
+            unjudged.add("the values of " + operation.f(), operation.invokedAt());
+        }
         all.add(operation);
         kinds.computeIfAbsent(operation.f(), _ -> new Count()).add(operation);
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

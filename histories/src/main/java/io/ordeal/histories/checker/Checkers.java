@@ -83,11 +83,11 @@ public final class Checkers {
             _ -> new AuditChecker("unique-ids", UniqueIdsAudit::begin, "No identifier is generated twice")
                     .ignoring(argumentsOf("generate")),
             _ -> new AuditChecker("watch", WatchOrderAudit::new, "Watches return every change once, in order")
-                    .ignoring(argumentsOf()),
+                    .ignoring(argumentsOf("read", "delete").andResultsOf("compact")),
             _ -> new AuditChecker("append", ListAudit::begin, "No append is lost or doubled, and reads agree")
                     .ignoring(READS),
             _ -> new AuditChecker("ttl", ExpiryAudit::new, "Elements with a TTL disappear in time, everywhere at once")
-                    .ignoring(argumentsOf()),
+                    .ignoring(argumentsOf("read", "peek")),
             _ -> new AuditChecker(
                             "lock",
                             LeasedLockAudit::new,
@@ -112,12 +112,12 @@ public final class Checkers {
             _ -> new AuditChecker("log", LogAudit::begin, "A log keeps what was appended, each element at its offset")
                     .byKey(LogAudit::beginByKey),
             _ -> new AuditChecker("auth", PermissionAudit::new, "Users can do what they were granted, and nothing else")
-                    .ignoring(argumentsOf()),
+                    .ignoring(argumentsOf("enable").andResultsOf("enable", "grant", "revoke")),
             _ -> new AuditChecker(
                             "membership",
                             MemberAudit::new,
                             "Members are known from their addition on, with ids of their own")
-                    .ignoring(argumentsOf()),
+                    .ignoring(argumentsOf("list", "clear").andResultsOf("clear")),
             options -> new TransactionChecker(DataType.LIST, options.consistency(), options.assumption()),
             options -> new TransactionChecker(DataType.REGISTER, options.consistency(), options.assumption()),
             _ -> new AuditChecker(
@@ -126,7 +126,8 @@ public final class Checkers {
                             "Transactions that succeeded are not lost: what they appended to lists is there in the end")
                     .offline()
                     .withoutKeys()
-                    .byKey(DurabilityAudit::new),
+                    .byKey(DurabilityAudit::new)
+                    .ignoring(argumentsOf()),
             _ -> new AuditChecker("increasing-ids", IdOrderAudit::begin, "Identifiers only grow")
                     .ignoring(argumentsOf("generate", "read")),
             _ -> new AuditChecker("stats", StatsAudit::new, "Every kind of operation succeeds at least once")

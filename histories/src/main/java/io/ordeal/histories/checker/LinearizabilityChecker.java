@@ -14,13 +14,18 @@ import io.ordeal.histories.model.Models;
 import io.ordeal.histories.model.WithInitialState;
 import io.ordeal.histories.model.WithInitialState.Certainty;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Unjudged;
+import java.util.Map;
 import java.util.Optional;
 
 /** Looks for a linearization of a history: an order of its operations that the model allows. */
 public record LinearizabilityChecker<S>(Model<S> model, Algorithm algorithm) implements Checker {
 
     public static final String NAME = "linearizable";
+
+    private static final Map<String, String> OPERATIONS = Models.operationsByName();
 
     /** A checker with the default algorithm. */
     public LinearizabilityChecker(Model<S> model) {
@@ -42,16 +47,20 @@ public record LinearizabilityChecker<S>(Model<S> model, Algorithm algorithm) imp
         Linearizable<S> linearizable = new Linearizable<>(model, limits, algorithm);
         boolean hasKeys = byKey || model.isMap();
         return new Search(
-                model, hasKeys ? linearizable.beginEach() : linearizable.begin(), new UnreadValues(unread(), hasKeys));
+                model,
+                hasKeys ? linearizable.beginEach() : linearizable.begin(),
+                new UnreadValues(unread(), hasKeys),
+                new Unjudged());
     }
 
     /** Returns the values that a bundled model never looks at. */
     private Unread unread() {
         return switch (model.name()) {
             case "mutex" -> Unread.argumentsOf("acquire", "release").andResultsOf("acquire", "release");
+            case "set-element" -> Unread.argumentsOf("add", "remove", "contains");
             case "multi-register" -> Unread.argumentsOf();
             case String name
-            when Models.operationsByName().containsKey(name) -> Unread.argumentsOf("read", "get", "dequeue", "pop");
+            when OPERATIONS.containsKey(name) -> Unread.argumentsOf("read", "get", "dequeue", "pop", "clear", "delete");
             default -> Unread.argumentsOf();
         };
     }
@@ -73,17 +82,28 @@ public record LinearizabilityChecker<S>(Model<S> model, Algorithm algorithm) imp
         };
     }
 
-    private record Search(Model<?> model, Checking<?> checking, UnreadValues values) implements Check {
+    /** @param unknown the operations that failed and that the model does not know */
+    private record Search(Model<?> model, Checking<?> checking, UnreadValues values, Unjudged unknown)
+            implements Check {
 
         @Override
         public void accept(Event event) {
             checking.accept(event);
             values.accept(event);
+            if (event instanceof Completion failed && failed.outcome() == Outcome.FAIL && !knows(failed.f())) {
+                unknown.add("the failed operation " + failed.f(), failed.index());
+            }
+        }
+
+        /** The help text of a bundled model lists its operations. */
+        private boolean knows(String f) {
+            String operations = OPERATIONS.get(model.name());
+            return operations == null || (" " + operations.replace(',', ' ') + " ").contains(" " + f + " ");
         }
 
         @Override
         public Unjudged unjudged() {
-            return values.unjudged();
+            return new Unjudged().addAll(values.unjudged()).addAll(unknown);
         }
 
         @Override

@@ -3,7 +3,9 @@ package io.ordeal.histories.checker;
 import io.ordeal.histories.audit.Auditing;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.check.Limits;
+import io.ordeal.histories.checker.UnreadValues.Unread;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Unjudged;
 import io.ordeal.histories.txn.ConsistencyModel;
 import io.ordeal.histories.txn.DataType;
 import io.ordeal.histories.txn.KeyAssumption;
@@ -42,7 +44,7 @@ record TransactionChecker(DataType type, ConsistencyModel consistency, KeyAssump
     @Override
     public Check begin(boolean byKey, Limits limits) {
         var audit = new TransactionAudit(type, consistency, assumption);
-        return new Reading(audit, new Auditing(audit), limits.threads());
+        return new Reading(audit, new Auditing(audit), limits.threads(), new UnreadValues(Unread.argumentsOf(), false));
     }
 
     @Override
@@ -50,18 +52,30 @@ record TransactionChecker(DataType type, ConsistencyModel consistency, KeyAssump
         return AuditChecker.online(new Auditing(new TransactionAudit(type, consistency, assumption)));
     }
 
-    private record Reading(TransactionAudit audit, Auditing auditing, int threads) implements FileCheck {
+    private record Reading(TransactionAudit audit, Auditing auditing, int threads, UnreadValues values)
+            implements FileCheck {
 
         @Override
         public Optional<Counts> read(Path file) throws IOException {
-            return audit.read(file, threads)
-                    ? Optional.of(new Counts(audit.transactions(), audit.succeeded()))
-                    : Optional.empty();
+            if (!audit.read(file, threads)) {
+                return Optional.empty();
+            }
+            // The fast parser skips these results without comparing them with their invocations.
+            for (long skipped = audit.succeeded(); skipped < audit.transactions(); skipped++) {
+                values.unjudged().add("the result of a txn that did not succeed");
+            }
+            return Optional.of(new Counts(audit.transactions(), audit.succeeded()));
         }
 
         @Override
         public void accept(Event event) {
             auditing.accept(event);
+            values.accept(event);
+        }
+
+        @Override
+        public Unjudged unjudged() {
+            return values.unjudged();
         }
 
         @Override

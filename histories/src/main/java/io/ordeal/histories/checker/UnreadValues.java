@@ -1,5 +1,6 @@
 package io.ordeal.histories.checker;
 
+import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.model.Independent;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
@@ -9,6 +10,7 @@ import io.ordeal.histories.op.FinalRead;
 import io.ordeal.histories.op.Keyword;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.TransactionStep;
 import io.ordeal.histories.op.Unjudged;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * keyword such as {@code :timed-out} in place of the result of an operation that did not succeed.
  */
 final class UnreadValues {
+
+    private static final List<String> READS = List.of("r", "read");
 
     private final Unread unread;
     private final boolean byKey;
@@ -66,6 +70,10 @@ final class UnreadValues {
 
     private void begins(Invocation invocation) {
         pending.put(invocation.process(), invocation);
+        if (invocation.value() instanceof List<?>
+                && hasReadResult(byKey ? Independent.within(invocation) : invocation)) {
+            unjudged.add("the value of a read in the invocation of a transaction", invocation.index());
+        }
         if (unread.arguments().contains(invocation.f())) {
             Invocation own = byKey ? Independent.within(invocation) : invocation;
             if (own.value() != null) {
@@ -73,6 +81,13 @@ final class UnreadValues {
                         FinalRead.is(own) ? "the mark " + FinalRead.FIELD : "the argument of " + own.f(), own.index());
             }
         }
+    }
+
+    /** Returns whether the invocation of a transaction has a read with a value. Only the value in the completion counts. */
+    private static boolean hasReadResult(Invocation invocation) {
+        return invocation.f().equals("txn")
+                && TransactionStep.allOf(invocation.value()).stream()
+                        .anyMatch(step -> step.value() != null && READS.contains(Values.name(step.f())));
     }
 
     private void ends(Invocation invocation, Completion completion) {

@@ -12,9 +12,11 @@ import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ public class PermissionAudit implements Audit {
     private static final long SECOND = 1_000_000_000L;
 
     private final Anomalies anomalies = new Anomalies();
+    private final Unjudged unjudged = new Unjudged();
     private final Map<Object, User> users = new LinkedHashMap<>();
     private @Nullable Operation enabled;
 
@@ -118,6 +121,9 @@ public class PermissionAudit implements Audit {
 
     private void accessed(Operation access, boolean allowed) {
         anomalies.count("request");
+        if (access.result() instanceof List<?> pair && !Objects.equals(pair.getFirst(), access.argument())) {
+            unjudged.add("the user in the result of a request", access.endedAt());
+        }
         if (GUEST.equals(access.argument())) {
             if (!allowed) {
                 anomalies.add("refused guest", "Guests are always allowed.", access, "was refused as a guest");
@@ -128,6 +134,7 @@ public class PermissionAudit implements Audit {
         Operation change = user.change;
         Operation source = change == null ? enabled : change;
         if (enabled == null || source == null || !isSettled(user, Math.max(end(enabled), end(source)), access)) {
+            unjudged.add("a request soon after a change or a fault, or without times", access.endedAt());
             return;
         }
         anomalies.count("checked request");
@@ -164,6 +171,11 @@ public class PermissionAudit implements Audit {
     @Override
     public boolean isViolated() {
         return anomalies.found();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

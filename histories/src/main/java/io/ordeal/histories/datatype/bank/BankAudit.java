@@ -102,7 +102,7 @@ public final class BankAudit implements Audit {
     public void ends(Operation operation) {
         if (operation.f().equals("open")) {
             pendingOpens--;
-            known.name(opened.add(operation));
+            known.open(opened.add(operation));
         } else if (operation.outcome() == Outcome.OK) {
             anomalies.count(operation.f());
             if (operation.f().equals("read")) {
@@ -148,7 +148,7 @@ public final class BankAudit implements Audit {
         }
         List<BigDecimal> amounts = opened.seenBy(balances);
         BigDecimal expected = Numbers.normal(amounts.stream().reduce(BigDecimal.ZERO, BigDecimal::add));
-        if (!balances.total().equals(expected)) {
+        if (balances.total().compareTo(expected) != 0) {
             anomalies.add(
                     WRONG_TOTAL,
                     "%s %s %s together, and transfers only move money, so every read must find that."
@@ -188,15 +188,18 @@ public final class BankAudit implements Audit {
 
     private void compareTotals() {
         if (!opened.isEmpty()) {
-            rules.total().filter(total -> !total.equals(opened.total())).ifPresent(total -> {
+            rules.total().filter(total -> total.compareTo(opened.total()) != 0).ifPresent(total -> {
                 throw new MisfitException("the total is given as %s, but the history opens accounts with %s"
                         .formatted(total, opened.total()));
             });
             blameTotals(BigDecimal.ZERO, "No account had been opened yet.", Optional.empty());
         } else if (rules.total().isPresent()) {
-            String because =
-                    "The accounts hold %s together, and transfers only move money, so every read must find that.";
-            blameTotals(rules.total().get(), because.formatted(rules.total().get()), Optional.empty());
+            BigDecimal total = rules.total().get();
+            blameTotals(
+                    total,
+                    "The accounts hold %s together, and transfers only move money, so every read must find that."
+                            .formatted(total),
+                    Optional.empty());
         } else {
             totals.mostCommon().ifPresent(total -> {
                 String because = "Because %s, every other read must find that, too: transfers only move money."

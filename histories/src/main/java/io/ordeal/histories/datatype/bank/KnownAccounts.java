@@ -23,7 +23,8 @@ final class KnownAccounts {
 
     private final Set<String> listed;
     private final Set<String> named = new LinkedHashSet<>();
-    /** The first read with each account that is neither listed nor, without a list, named. */
+    private final Set<String> opened = new LinkedHashSet<>();
+    /** The first read with each account that is not listed or, without a list, not opened. */
     private final Map<String, Balances> present = new LinkedHashMap<>();
     /** For each account that nothing names, the first read with another balance than {@link #first}. */
     private final Map<String, Balances> changed = new LinkedHashMap<>();
@@ -37,9 +38,16 @@ final class KnownAccounts {
 
     /** An operation names an account, whatever its outcome. */
     void name(String account) {
-        if (named.add(account) && listed.isEmpty()) {
+        named.add(account);
+        changed.remove(account);
+    }
+
+    /** An open of an account has ended, whatever its outcome. */
+    void open(String account) {
+        name(account);
+        opened.add(account);
+        if (listed.isEmpty()) {
             present.remove(account);
-            changed.remove(account);
         }
     }
 
@@ -52,7 +60,7 @@ final class KnownAccounts {
         Balances base = first == null ? read : first;
         first = base;
         for (String account : read.byAccount().keySet()) {
-            if (!(listed.isEmpty() ? named : listed).contains(account)) {
+            if (!(listed.isEmpty() ? opened : listed).contains(account)) {
                 suspect(present, account, read);
             }
             compare(account, base, read);
@@ -61,7 +69,7 @@ final class KnownAccounts {
     }
 
     private void compare(String account, Balances base, Balances read) {
-        if (!named.contains(account) && !base.in(account).equals(read.in(account))) {
+        if (!named.contains(account) && base.in(account).compareTo(read.in(account)) != 0) {
             suspect(changed, account, read);
         }
     }
@@ -74,9 +82,9 @@ final class KnownAccounts {
 
     /** @param opens whether the history opens its accounts */
     void report(boolean opens, Anomalies anomalies) {
-        if (!listed.isEmpty() || (opens && !anyMayBeNamed)) {
+        if (!listed.isEmpty() || opens) {
             String because = listed.isEmpty()
-                    ? "No operation opened account %s or moved money to it."
+                    ? "No operation opened account %s."
                     : "Account %s is not among the accounts of the test.";
             present.forEach((account, read) ->
                     anomalies.add(KIND, because.formatted(account), read.read(), found(read, account)));

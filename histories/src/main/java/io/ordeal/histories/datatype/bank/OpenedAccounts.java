@@ -29,7 +29,7 @@ final class OpenedAccounts {
                 new Opening(BankAudit.EXPECTED.decimal(open, pair.getLast()), open.invokedAt(), open.returnedAt());
         if (open.outcome() != Outcome.FAIL) {
             Opening known = accounts.getOrDefault(account, opening);
-            if (!known.amount().equals(opening.amount())) {
+            if (known.amount().compareTo(opening.amount()) != 0) {
                 throw new MisfitException(
                         "event %s: account %s is opened with %s, but with %s in event %s; open each account with one amount"
                                 .formatted(open.invokedAt(), account, opening.amount(), known.amount(), known.begun()));

@@ -18,11 +18,13 @@ import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UniqueIdsAudit implements Audit {
 
-    private final Map<Object, Span> firsts = new LinkedHashMap<>();
+    private final SequencedMap<Object, Span> firsts = new LinkedHashMap<>();
     private final Map<Object, Duplicate> duplicates = new LinkedHashMap<>();
+    private final Unjudged unjudged = new Unjudged();
     private @Nullable Range range;
     private long attempted;
     private long acknowledged;
@@ -66,6 +69,9 @@ public final class UniqueIdsAudit implements Audit {
                     new Duplicate(id, 2, first, span),
                     (known, _) -> new Duplicate(id, known.times() + 1, known.first(), known.second()));
         }
+        if (range != null && (id instanceof Number) != (firsts.firstEntry().getKey() instanceof Number)) {
+            unjudged.add("whether a number and another type of value are the same identifier", operation.endedAt());
+        }
         range = range == null
                 ? new Range(id, id)
                 : new Range(
@@ -76,6 +82,11 @@ public final class UniqueIdsAudit implements Audit {
     @Override
     public boolean isViolated() {
         return !duplicates.isEmpty();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

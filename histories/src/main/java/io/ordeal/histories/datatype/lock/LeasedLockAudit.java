@@ -122,12 +122,8 @@ public class LeasedLockAudit implements Audit {
     private void acquired(Operation operation, @Nullable Holder last) {
         anomalies.count("grant");
         List<?> pair = EXPECTED.list(operation, operation.argument(), 2);
-        Object name = pair.getFirst();
-        if (name == null) {
-            throw EXPECTED.misfit(operation);
-        }
         var holder = new Holder(
-                name,
+                EXPECTED.element(operation, pair.getFirst()),
                 EXPECTED.number(operation, operation.result()),
                 EXPECTED.number(operation, pair.getLast()),
                 operation);

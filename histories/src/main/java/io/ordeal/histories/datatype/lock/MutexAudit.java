@@ -58,6 +58,10 @@ public final class MutexAudit implements Audit {
         private long depth;
 
         private @Nullable BigDecimal token;
+
+        boolean has(BigDecimal other) {
+            return token != null && token.compareTo(other) == 0;
+        }
     }
 
     /** An operation that has succeeded with a fencing token. */
@@ -149,7 +153,7 @@ public final class MutexAudit implements Audit {
         if (token != null) {
             checkToken(client, hold, token, before);
             granted.add(new Token(acquire, token));
-            client.depth = client.token == null || token.equals(client.token) ? client.depth : 0;
+            client.depth = client.token == null || client.has(token) ? client.depth : 0;
             client.token = token;
         }
         client.depth++;
@@ -172,7 +176,7 @@ public final class MutexAudit implements Audit {
 
     private void checkToken(Client client, Hold hold, BigDecimal token, @Nullable Token before) {
         Hold other = byToken.put(token, hold);
-        boolean isOwn = token.equals(client.token) || (other != null && mayBeOfSameClient(hold, other));
+        boolean isOwn = client.has(token) || (other != null && mayBeOfSameClient(hold, other));
         if (before != null && token.compareTo(before.number()) < (isOwn ? 0 : 1)) {
             anomalies.add(
                     "stale fencing token",

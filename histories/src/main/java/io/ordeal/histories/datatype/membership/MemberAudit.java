@@ -8,10 +8,12 @@ import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.QuietTime;
 import io.ordeal.histories.format.Edn;
+import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +43,7 @@ public class MemberAudit implements Audit {
             "membership", "add, remove, list and clear", "add 7 that completes with an id, and list with [[\"a1\" 7]]");
 
     private final Anomalies anomalies = new Anomalies();
+    private final Unjudged unjudged = new Unjudged();
     private final Map<Object, Member> members = new LinkedHashMap<>();
     /** Addresses that a client has asked for, without those of requests that failed. */
     private final Map<Object, Long> asked = new LinkedHashMap<>();
@@ -151,7 +154,11 @@ public class MemberAudit implements Audit {
     private void removed(Operation remove) {
         Member member = members.get(argument(remove));
         if (member == null) {
+            unjudged.add("the removal of an unknown member", remove.endedAt());
             return;
+        }
+        if (remove.result() != null && !remove.result().equals(member.id)) {
+            unjudged.add("the result of remove", remove.endedAt());
         }
         anomalies.count("removal");
         if (remove.result() == null) {
@@ -172,12 +179,14 @@ public class MemberAudit implements Audit {
         var ids = new LinkedHashSet<Object>();
         for (Object entry : EXPECTED.list(list, list.result())) {
             List<?> pair = EXPECTED.list(list, entry, 2);
-            Object address = Objects.requireNonNull(pair.getLast());
-            Member member = known(Objects.requireNonNull(pair.getFirst()), address, list);
+            Object address = EXPECTED.element(list, pair.getLast());
+            Member member = known(EXPECTED.element(list, pair.getFirst()), address, list);
             ids.add(member.id);
             checkAsked(member);
         }
-        if (quiet.isNow()) {
+        if (!quiet.isNow() || list.invocation().time() == Event.UNTIMED) {
+            unjudged.add("whether a list is up to date, during faults or without times", list.endedAt());
+        } else {
             members.values().forEach(member -> checkCurrent(member, ids.contains(member.id), list));
         }
     }
@@ -236,6 +245,11 @@ public class MemberAudit implements Audit {
     @Override
     public boolean isViolated() {
         return anomalies.found();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

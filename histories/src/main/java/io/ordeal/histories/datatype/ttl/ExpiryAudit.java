@@ -15,6 +15,7 @@ import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -58,6 +59,7 @@ public class ExpiryAudit implements Audit {
     private static final long SECOND = 1_000_000_000L;
 
     private final Anomalies anomalies = new Anomalies();
+    private final Unjudged unjudged = new Unjudged();
     private final ClockError clocks = new ClockError();
     private final Map<Object, Element> elements = new LinkedHashMap<>();
     private final Set<Element> present = new LinkedHashSet<>();
@@ -152,7 +154,8 @@ public class ExpiryAudit implements Audit {
         switch (invocation.f()) {
             case "set", "refresh" -> begins(lifetime(invocation));
             case "read", "gone" -> known.begins(invocation);
-            case "peek", "watch" -> {}
+            case "watch" -> unjudged.add("the index from which a watch waits", invocation.index());
+            case "peek" -> {}
             default -> throw EXPECTED.unknown(invocation);
         }
     }
@@ -161,7 +164,7 @@ public class ExpiryAudit implements Audit {
         var operation = new Operation(invocation, Optional.empty());
         List<?> pair = EXPECTED.list(operation, invocation.value(), 2);
         long seconds = EXPECTED.number(operation, pair.getLast());
-        return new Lifetime(Objects.requireNonNull(pair.getFirst()), seconds, invocation);
+        return new Lifetime(EXPECTED.element(operation, pair.getFirst()), seconds, invocation);
     }
 
     private void begins(Lifetime lifetime) {
@@ -182,6 +185,10 @@ public class ExpiryAudit implements Audit {
         Known before = known.before(operation);
         if (operation.outcome() == Outcome.FAIL && SETTING.contains(operation.f())) {
             failed(operation);
+        }
+        boolean mayLackResult = List.of("gone", "watch").contains(operation.f());
+        if (operation.outcome() == Outcome.OK && operation.result() == null && !mayLackResult) {
+            unjudged.add("a " + operation.f() + " without a result", operation.endedAt());
         }
         if (operation.outcome() != Outcome.OK || operation.result() == null) {
             return;
@@ -306,6 +313,7 @@ public class ExpiryAudit implements Audit {
     private void found(Element element, long index, Operation read, @Nullable Object left) {
         anomalies.count("reading");
         if (element.repeated) {
+            unjudged.add("an element that was set or refreshed more than once", read.endedAt());
             return;
         }
         present(element, index, read);
@@ -328,6 +336,8 @@ public class ExpiryAudit implements Audit {
         Element element = elements.get(value);
         if (element != null && element.created <= index) {
             missing(element, index, read);
+        } else if (element == null) {
+            unjudged.add("that an element is gone that was never set", read.endedAt());
         }
     }
 
@@ -421,6 +431,11 @@ public class ExpiryAudit implements Audit {
     @Override
     public boolean isViolated() {
         return anomalies.found();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.Unjudged;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public class WatchOrderAudit implements Audit {
             "write 7 with [index 7], watch 20 with [[23 7]], read with an index");
 
     private final Anomalies anomalies = new Anomalies();
+    private final Unjudged unjudged = new Unjudged();
     private final Map<Object, Writes> writes = new LinkedHashMap<>();
     private final TreeMap<Long, Seen> changes = new TreeMap<>();
     private final Map<Long, Operation> compactions = new TreeMap<>();
@@ -87,7 +89,13 @@ public class WatchOrderAudit implements Audit {
         switch (invocation.f()) {
             case "write" -> writesOf(invocation.value()).possible++;
             case "delete" -> writesOf(null).possible++;
-            case "read", "watch", "compact" -> {}
+            case "compact" -> unjudged.add("the index of compact", invocation.index());
+            case "watch" -> {
+                if (invocation.value() instanceof List<?> streamed && streamed.size() > 1) {
+                    unjudged.add("how many changes a watch asks for", invocation.index());
+                }
+            }
+            case "read" -> {}
             default -> throw EXPECTED.unknown(invocation);
         }
         if (!invocation.f().equals("watch")) {
@@ -272,6 +280,11 @@ public class WatchOrderAudit implements Audit {
     @Override
     public boolean isViolated() {
         return anomalies.found();
+    }
+
+    @Override
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
     @Override

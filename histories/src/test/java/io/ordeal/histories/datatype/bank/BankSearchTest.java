@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the checker {@code bank} with a search over three accounts, of which transfers use two. The checker does not follow single transfers. So in the model, money
  * may move at any time between the accounts that some transfer names.
  */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class BankSearchTest {
 
     private static final List<String> ACCOUNTS = List.of("a", "b", "c");
@@ -79,7 +80,10 @@ class BankSearchTest {
                                 return hasBalances(found, false) && agreeWithoutOpens(found, operations);
                             }
                             return hasBalances(found, false)
-                                    && named(operations).containsAll(found.keySet())
+                                    && named(operations.stream()
+                                                    .filter(it -> it.f().equals("open"))
+                                                    .toList())
+                                            .containsAll(found.keySet())
                                     && sum(found)
                                             == FIRST * openFor(read, operations).size();
                         }));

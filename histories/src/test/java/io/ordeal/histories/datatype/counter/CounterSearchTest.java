@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checkers of counters with a search. They judge each read by itself, and allow it any of the adds that overlap it, whatever their order. */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class CounterSearchTest {
 
     /** The checker knows only bounds, so in the model an add takes effect in steps of 1. */

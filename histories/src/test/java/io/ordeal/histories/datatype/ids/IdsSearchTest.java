@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checkers of identifiers with a search. */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class IdsSearchTest {
 
     @Test

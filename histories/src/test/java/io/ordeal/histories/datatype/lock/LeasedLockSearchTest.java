@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checker {@code lock} with a search over a lock with a TTL, and a resource that it guards. */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class LeasedLockSearchTest {
 
     private static final long TTL = 5;

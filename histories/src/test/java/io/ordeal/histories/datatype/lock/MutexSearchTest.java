@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the checker {@code mutual-exclusion} with a search over a reentrant lock that guards a resource. */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class MutexSearchTest {
 
     private static final long NOBODY = -1;

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checkers of sets with a search. They judge each element by itself, so the model is whether one element is in the set. */
+@SuppressWarnings("NullAway") // The test makes all values, and knows which are nil.
 class SetSearchTest {
 
     private static final long ELEMENTS = 4;
