@@ -45,12 +45,7 @@ final class ProgramDeployment implements Deployment {
         }
     }
 
-    @SuppressWarnings("MissingOverride")
-    public Cluster attach(Timeline timeline, boolean powerFailures) {
-        return attach(timeline);
-    }
-
-    @SuppressWarnings("MissingOverride")
+    @Override
     public Cluster attach(Timeline timeline) {
         return Objects.requireNonNull(running, "programs run only in the test of a class with @RegisterExtension")
                 .attach(timeline);

@@ -115,8 +115,13 @@ final class SimulationProcess {
             for (int from = 0; from < faults.size(); ) {
                 var fewer = new ArrayList<>(faults);
                 fewer.subList(from, Math.min(from + size, fewer.size())).clear();
-                System.setProperty(BuildEnvironment.SCHEDULE, new Schedule(fewer).text());
-                Outcome outcome = simulate(seed, null);
+                System.setProperty(BuildEnvironment.SCHEDULE, inOneLine(new Schedule(fewer).text()));
+                Outcome outcome;
+                try {
+                    outcome = simulate(seed, null);
+                } catch (Watchdog.Stuck e) {
+                    return smallest; // This JVM cannot simulate more, and the failure must still be reported.
+                }
                 if (outcome.thrown instanceof AssertionError) {
                     smallest = outcome;
                     faults = fewer;
@@ -198,12 +203,16 @@ final class SimulationProcess {
         return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
     }
 
-    /** Returns the faults as the property {@code ordeal.schedule} takes them. */
     private static String faults(String schedule) {
-        String text = schedule.lines()
+        String text = inOneLine(schedule);
+        return text.isEmpty() ? "" : "%n  faults: %s".formatted(text);
+    }
+
+    /** Returns the faults as the property {@code ordeal.schedule} takes them. */
+    private static String inOneLine(String schedule) {
+        return schedule.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.strip().replaceAll("\\s+", " "))
                 .collect(joining("; "));
-        return text.isEmpty() ? "" : "%n  faults: %s".formatted(text);
     }
 }

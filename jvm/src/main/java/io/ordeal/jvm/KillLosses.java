@@ -20,8 +20,9 @@ final class KillLosses implements Losses {
         this.folder = folder;
     }
 
-    PowerFailure evidence() {
-        return new PowerFailure(unsyncedBytes, lostBytes, losses);
+    /** @param unseen files of which nothing could be lost */
+    PowerFailure evidence(List<String> unseen) {
+        return new PowerFailure(unsyncedBytes, lostBytes, losses, unseen);
     }
 
     private String name(Path file) {

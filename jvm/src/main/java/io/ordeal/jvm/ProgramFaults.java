@@ -20,6 +20,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,8 @@ final class ProgramFaults {
         }
         var losses = new KillLosses(disk.of(host));
         disk.losePower(host, losses);
-        PowerFailure failure = losses.evidence();
+        PowerFailure failure =
+                losses.evidence(disk.writesElsewhere(host) ? List.of("files outside " + Program.DATA) : List.of());
         if (!disk.isUsed(host) && !failure.hasLostData()) {
             return killed.withoutPowerFailure("the program has written no file in " + Program.DATA);
         }

@@ -120,11 +120,6 @@ public final class ProgramNodes {
         return new ProgramCluster(this, timeline);
     }
 
-    /** Does the same; {@link Cluster#setKills} says what kills do. */
-    public Cluster attach(Timeline timeline, boolean powerFailures) {
-        return attach(timeline);
-    }
-
     /** Returns why a fault cannot be injected into programs; empty if it can. */
     public static Optional<String> refusal(Fault fault) {
         return switch (fault) {

@@ -51,6 +51,7 @@ class ProcessEndTest {
                 case "throw" -> throw new IllegalStateException("cannot open " + log);
                 case "stuck" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> System.exit(0)));
                 case "append" -> Files.writeString(log, "x", APPEND);
+                case "stray" -> Files.copy(Files.writeString(log, "x"), log.resolveSibling("../elsewhere"));
                 case "lock" -> syncLocked(log);
                 case "interrupt" -> syncInterrupted(log);
                 case "print" -> System.out.printf("%s", new Slow());
@@ -204,6 +205,12 @@ class ProcessEndTest {
             start("native");
             assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
                     .contains("the native function fsync can sync files unseen");
+        }
+
+        void killSaysIfProgramWritesOutsideItsFolder() throws Exception {
+            start("stray");
+            assertThat(inject(new Fault.Kill(NODE)).powerFailure().orElseThrow().unseen())
+                    .containsExactly("files outside $data");
         }
 
         void killSaysIfProgramHasNotUsedItsFolder() throws Exception {

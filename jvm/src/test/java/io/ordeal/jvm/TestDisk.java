@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -71,7 +72,7 @@ final class TestDisk {
         endProcess();
         var losses = new KillLosses(root());
         disks.losePower(HOST, losses);
-        return losses.evidence();
+        return losses.evidence(List.of());
     }
 
     /** Returns all below a folder by path: the text of a file, {@code /} for a folder, and {@code ->} with the target for a link. */

@@ -131,7 +131,7 @@ final class DiskFile implements Inode {
         if (length == before) {
             return call.run();
         }
-        findMappedWrites(0, before);
+        findMappedWrites(length, before);
         var removed = new TreeMap<Long, byte[]>();
         for (long from = length; from < before; from = (DirtyPage.of(from) + 1) * SIZE) {
             byte[] old = content.read(from, SIZE - (int) (from % SIZE));

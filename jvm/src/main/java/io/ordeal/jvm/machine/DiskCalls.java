@@ -25,7 +25,11 @@ final class DiskCalls implements Disks {
     /** By address. The collector decides when memory is unmapped, so an entry stays until its address is used again. */
     private final NavigableMap<Long, Mapping> mappings = new TreeMap<>();
 
+    /** Hosts whose disk has had a file open for writing. */
     private final Set<String> written = new TreeSet<>();
+
+    /** Hosts whose processes have opened a file for writing that is on no disk. */
+    private final Set<String> strayed = new TreeSet<>();
 
     /** A real path on the disk of a host. */
     private record Place(String host, Path path) {}
@@ -42,6 +46,10 @@ final class DiskCalls implements Disks {
 
     boolean hasWritten(String host) {
         return written.contains(host);
+    }
+
+    boolean hasStrayed(String host) {
+        return strayed.contains(host);
     }
 
     private HostDisk disk(Place place) {
@@ -145,6 +153,8 @@ final class DiskCalls implements Disks {
             disk(place)
                     .opened(place.path, mode)
                     .ifPresent(file -> descriptors.put(descriptor, new Descriptor(place, file)));
+        } else if (mode.writes() && Files.isRegularFile(path)) {
+            strayed.add(simulation.running().host());
         }
         return descriptor;
     }

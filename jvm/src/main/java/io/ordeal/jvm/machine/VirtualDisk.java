@@ -132,6 +132,11 @@ public final class VirtualDisk {
         return calls.hasWritten(host);
     }
 
+    /** Returns whether a process of a host has opened a file for writing that is on no disk, and so loses nothing. */
+    public boolean writesElsewhere(String host) {
+        return calls.hasStrayed(host);
+    }
+
     /** Returns whether one of these hosts has synced lately. */
     public boolean isSyncing(Set<String> hosts) {
         return hosts.stream()
