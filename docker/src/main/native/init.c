@@ -18,8 +18,9 @@
 //   ports        for another answer: the ports on which programs listen that have the libraries
 //
 // The answer is the state: "running", "paused", or "down" and the exit status. The command is down once no other process is
-// left. If it ends without having been asked to, and without an error of its disk, init ends with the same status, and the
-// container with it. Other signals than SIGCHLD are passed on to the command; while it is down, they end init.
+// left. If its first process ends without having been asked to, and without an error of its disk, init ends with the same status,
+// and the container with it. After a restart init stays, so that a command that fails to start can be tried again.
+// Other signals than SIGCHLD are passed on to the command; while it is down, they end init.
 //
 // The libraries themselves send "listens PORT", and "memory clock" or "memory disk" to receive the memory that outlives them.
 #define _GNU_SOURCE
@@ -43,6 +44,7 @@ static sigset_t former;
 static pid_t child; // 0 once it has ended
 static int status;
 static int asked;  // to end
+static int restarted;
 static int paused;
 static int down;
 static int clock_memory = -1;
@@ -87,7 +89,7 @@ static void reap(void) {
         if (gone == child) {
             status = WIFEXITED(result) ? WEXITSTATUS(result) : 128 + WTERMSIG(result);
             child = 0;
-            if (!asked && !disk_has_failed()) {
+            if (!asked && !restarted && !disk_has_failed()) {
                 exit(status);
             }
             kill(-1, SIGKILL); // as the kernel does when process 1 ends
@@ -110,6 +112,7 @@ static void add_port(int port) {
 static void obey(const char *request) {
     int number;
     if (!strcmp(request, "start") && down) {
+        restarted = 1;
         launch();
     } else if (!strcmp(request, "pause") && !down) {
         paused = 1;

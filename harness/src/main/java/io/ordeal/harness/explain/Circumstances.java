@@ -59,8 +59,7 @@ record Circumstances(
                 .toList();
         return !entries.isEmpty()
                 && entries.stream()
-                        .allMatch(entry -> entry.f().equals(TestRun.PHASE)
-                                || entry.f().equals(TestRun.LAG)
+                        .allMatch(entry -> TestRun.NOTES.contains(entry.f())
                                 || NemesisEvent.of(entry).isPresent());
     }
 

@@ -10,7 +10,9 @@ import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.histories.audit.OperationTime;
+import io.ordeal.histories.audit.Phrases;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists the faults of a run, with the evidence that they took effect. */
@@ -23,19 +25,20 @@ final class FaultTable {
         if (windows.isEmpty()) {
             return "";
         }
+        List<Long> succeeded = results.succeededDuringFaults();
         return """
                 <h2>Faults</h2>
-                <p class="note">Each fault, the nodes that it affected, and the evidence seen from outside.</p>
+                <p class="note">Each fault, the nodes that it affected, how many operations began and succeeded meanwhile, and the evidence seen from outside.</p>
                 <div class="card scroll"><table>%s<tbody>
                 %s</tbody></table></div>
                 """.formatted(
-                        head(">from", ">until", "fault", "affected", "took effect", "evidence"),
-                        windows.stream()
-                                .map(window -> fault(window, results.during(window)))
+                        head(">from", ">until", "fault", "affected", "took effect", ">succeeded", "evidence"),
+                        IntStream.range(0, windows.size())
+                                .mapToObj(i -> fault(windows.get(i), succeeded.get(i), results.during(windows.get(i))))
                                 .collect(joining()));
     }
 
-    private static String fault(FaultWindow window, ClusterActivity activity) {
+    private static String fault(FaultWindow window, long succeeded, ClusterActivity activity) {
         String effect = window.tookEffect()
                 ? "<span class=\"VALID\">yes</span>"
                 : "<span class=\"INVALID\">%s</span>"
@@ -46,6 +49,7 @@ final class FaultTable {
                 text(window.injection().fault().text()),
                 text(window.injection().does()) + remark(window.injection()),
                 effect,
+                Phrases.figure(succeeded),
                 evidence(window, activity));
     }
 

@@ -16,8 +16,6 @@ import java.util.Set;
  */
 final class JepsenFaults {
 
-    private static final Set<String> OTHER_ENTRIES = Set.of(TestRun.PHASE, TestRun.LAG);
-
     /**
      * A fault, or another operation of the nemesis, on the time axis of the report.
      *
@@ -45,7 +43,7 @@ final class JepsenFaults {
         List<Disturbance> entries = history.events().stream()
                 .filter(Disturbance.class::isInstance)
                 .map(Disturbance.class::cast)
-                .filter(entry -> !OTHER_ENTRIES.contains(entry.f())
+                .filter(entry -> !TestRun.NOTES.contains(entry.f())
                         && NemesisEvent.of(entry).isEmpty())
                 .toList();
         var faults = new JepsenFaults(time);

@@ -1,5 +1,6 @@
 package io.ordeal.harness.report;
 
+import io.ordeal.harness.plan.ShellCommand;
 import io.ordeal.harness.plan.UserTest;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystemNotFoundException;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,12 +23,29 @@ public record TestBuild(UserTest test) {
     /** The option of Maven that names another build file than {@code pom.xml}. */
     private static final Pattern BUILD_FILE = Pattern.compile("(?<!\\S)(?:-f|--file)[ =]\\S+");
 
+    /** Properties that do not change a run: the command has its own seed, and the others belong to a series or to Ordeal's build. */
+    private static final Pattern NOT_REPEATED = Pattern.compile(
+            "ordeal[.](seeds?|shrink|store|command|launcher|terminal|project|scale|format|server[.].*)");
+
     /** Returns the command that runs the test again, with the faults of this seed, in the folder of its build. */
     public String command(long seed) {
-        return command(
+        String command = command(
                 seed,
                 output().map(Path::getParent),
                 Objects.requireNonNullElse(System.getenv("MAVEN_CMD_LINE_ARGS"), ""));
+        // Gradle does not pass its properties on to tests.
+        return command.startsWith("mvn ") ? command + options(System.getProperties()) : command;
+    }
+
+    /** Returns the options that set Ordeal's properties again, such as the time of a run, quoted for a shell. */
+    static String options(Properties properties) {
+        return properties.stringPropertyNames().stream()
+                .filter(name -> name.startsWith("ordeal.")
+                        && !NOT_REPEATED.matcher(name).matches())
+                .sorted()
+                .map(name ->
+                        " -D" + ShellCommand.quoted(name) + "=" + ShellCommand.quoted(properties.getProperty(name, "")))
+                .collect(Collectors.joining());
     }
 
     /**

@@ -79,6 +79,18 @@ class FaultIntervalsTest {
     }
 
     @Test
+    void tableCountsWhatSucceededDuringAFault() {
+        answer(1, "n2");
+        nemesis(2, "pause n1", "n1", true, Map.of("n1", "stopped"));
+        answer(3, "n2");
+        answer(4, "n2");
+        nemesis(5, "resume", "n1", true, Map.of("n1", "goes on"));
+        answer(6, "n2");
+        assertThat(FaultTable.html(new RunResults(history.history(), ClusterEvents.NONE, List.of(), Optional.empty())))
+                .contains("yes</span></td><td class=\"number\">2</td>");
+    }
+
+    @Test
     void nodesAreStartedAndResumedOneByOne() {
         nemesis(1, "kill n1,n2", "n1 n2", true, Map.of("n1", GONE, "n2", GONE));
         nemesis(2, "pause n3,n4", "n3 n4", true, Map.of("n3", "stopped", "n4", "stopped"));

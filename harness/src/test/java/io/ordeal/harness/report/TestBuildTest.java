@@ -6,7 +6,9 @@ import io.ordeal.harness.plan.UserTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,24 @@ class TestBuildTest {
 
     @TempDir
     private Path build;
+
+    @Test
+    void commandRepeatsThePropertiesThatChangeARun() {
+        var properties = new Properties();
+        properties.putAll(Map.of(
+                "ordeal.time",
+                "7s",
+                "ordeal.schedule",
+                "1s kill n1; 2s start",
+                "ordeal.x.name",
+                "it's",
+                "ordeal.seeds",
+                "50",
+                "user.name",
+                "me"));
+        assertThat(TestBuild.options(properties))
+                .isEqualTo(" -Dordeal.schedule='1s kill n1; 2s start' -Dordeal.time=7s -Dordeal.x.name='it'\\''s'");
+    }
 
     @ParameterizedTest
     @CsvSource({
