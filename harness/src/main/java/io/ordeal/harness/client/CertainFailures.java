@@ -119,8 +119,11 @@ public final class CertainFailures {
         if (fail || info) {
             return ok || (fail && info) ? Optional.empty() : Optional.of(fail ? Outcome.FAIL : Outcome.INFO);
         }
+        if (isSet(answer.path("error"))) {
+            return Optional.of(Outcome.INFO);
+        }
         if (answer.has("ok")) {
-            return Optional.of(Outcome.OK).filter(_ -> !isFalse(answer.path("ok")) && !isSet(answer.path("error")));
+            return Optional.of(Outcome.OK).filter(_ -> !isFalse(answer.path("ok")));
         }
         if (answer.has("info")) {
             return Optional.of(Outcome.INFO);

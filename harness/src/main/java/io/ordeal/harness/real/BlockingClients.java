@@ -7,6 +7,7 @@ import io.ordeal.harness.client.Client.State;
 import io.ordeal.harness.client.ClientFactory;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
@@ -255,7 +256,7 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
                         End end = refusal.map(why -> refused(op, why)).orElseGet(() -> client.perform(op));
                         timeline.execute(() -> ended.accept(end));
                     }
-                } catch (Error e) {
+                } catch (Error | InvalidPlanException e) {
                     // A mistake in the test, such as a failed assertion or a missing class: it must not look like a
                     // fault.
                     timeline.execute(() -> {
@@ -384,6 +385,8 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
                 hasWorked = true;
                 var responder = new Responder(open.server().value(), OptionalLong.empty());
                 return new End(result, State.CONNECTED, Optional.of(responder));
+            } catch (InvalidPlanException mistake) {
+                throw mistake;
             } catch (Exception e) {
                 firstFailure.compareAndSet(null, e);
                 return calls.reads(op) || (calls.isRefusal(e) && !CertainFailures.followsSilentRetry(e))

@@ -12,6 +12,7 @@ import io.ordeal.harness.definition.StoreOperation;
 import io.ordeal.harness.definition.StoreOperation.Answer;
 import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
@@ -35,31 +36,26 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
 
-    /** A line that does not say clearly how an operation has ended. */
-    static final class Unclear extends IOException {
-
-        private static final long serialVersionUID = 1;
-
-        Unclear(String why) {
-            super(why);
-        }
-    }
-
-    /** Returns how the operation has ended. */
-    Result result() throws Unclear {
+    /**
+     * Returns how the operation has ended.
+     *
+     * @throws IOException if the line is no answer, as when a program dies in the middle of it
+     * @throws InvalidPlanException if the answer can be read in two ways. That is a mistake in the program, and either way could blame the store
+     */
+    Result result() throws IOException {
         JsonNode answer = json();
-        Outcome outcome = CertainFailures.ofProgram(answer)
-                .orElseThrow(() -> Stream.of("ok", "fail", "info").anyMatch(answer::has)
-                        ? neitherSuccessNorFailure()
-                        : noAnswer());
+        if (Stream.of("ok", "fail", "info").noneMatch(answer::has)) {
+            throw noAnswer();
+        }
+        Outcome outcome = CertainFailures.ofProgram(answer).orElseThrow(this::neitherSuccessNorFailure);
         return switch (outcome) {
             case OK -> Result.ok(completed(Plain.of(JSON.convertValue(answer.get("ok"), Object.class))));
             case FAIL -> Result.fail(op.value(), reason(answer.path("fail")));
-            case INFO -> Result.info(op.value(), reason(answer.path("info")));
+            case INFO -> Result.info(op.value(), answer.has("error") ? line : reason(answer.path("info")));
         };
     }
 
-    private JsonNode json() throws Unclear {
+    private JsonNode json() throws IOException {
         try {
             return JSON.readTree(line);
         } catch (JacksonException e) {
@@ -71,18 +67,18 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
         return field.isContainerNode() ? field.toString() : field.asText();
     }
 
-    private Unclear noAnswer() {
-        return new Unclear("not an answer with ok, fail or info: " + line);
+    private IOException noAnswer() {
+        return new IOException("not an answer with ok, fail or info: " + line);
     }
 
-    private Unclear neitherSuccessNorFailure() {
-        return new Unclear(
-                "%s is neither a success nor a failure of %s; answer {\"ok\":RESULT}, {\"fail\":\"why\"} or {\"info\":\"why\"}"
+    private InvalidPlanException neitherSuccessNorFailure() {
+        return new InvalidPlanException(
+                "client: the program has answered %s, which is neither a success nor a failure of %s; let it answer {\"ok\":RESULT}, {\"fail\":\"why\"} or {\"info\":\"why\"}"
                         .formatted(line, op.f()));
     }
 
     /** Returns the value with which the operation completes. */
-    private @Nullable Object completed(@Nullable Object result) throws Unclear {
+    private @Nullable Object completed(@Nullable Object result) {
         if (op.f().equals(ListAppend.F)) {
             int steps = TransactionStep.allOf(op.value()).size();
             return found(numbers(result), result instanceof List<?> list && list.size() == steps);
@@ -103,7 +99,7 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
     }
 
     /** Reads a result as those of HTTP and JDBC are read: nothing is an empty list, or a counter at 0. */
-    private @Nullable Object found(Answer kind, @Nullable Object result) throws Unclear {
+    private @Nullable Object found(Answer kind, @Nullable Object result) {
         Object value = "".equals(result) ? null : result;
         return switch (kind) {
             case TOKEN -> value instanceof Boolean ? null : value;
@@ -114,9 +110,10 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
         };
     }
 
-    private @Nullable Object found(@Nullable Object value, boolean fits) throws Unclear {
+    private @Nullable Object found(@Nullable Object value, boolean fits) {
         if (!fits) {
-            throw new Unclear("%s does not have the result of %s in its field ok".formatted(line, op.f()));
+            throw new InvalidPlanException(
+                    "client: the program has answered %s, but ok has to hold the result of %s".formatted(line, op.f()));
         }
         return value;
     }

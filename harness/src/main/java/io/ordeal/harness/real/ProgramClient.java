@@ -19,9 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * A client that is a program of any language. Once it is connected to its node, it prints a line. Then it reads operations as lines of JSON, such as {@code {"f":"write","key":"r1","value":5}}, and answers each
@@ -125,28 +123,13 @@ public final class ProgramClient implements AutoCloseable {
     }
 
     /** The operations of any workload. */
-    public static final class Calls implements BlockingClients.Calls<ProgramClient> {
+    public record Calls(Workload workload) implements BlockingClients.Calls<ProgramClient> {
 
         private static final Set<String> READS = Set.of("read", "poll");
 
-        private final Workload workload;
-        private final AtomicBoolean hasWarned = new AtomicBoolean();
-
-        public Calls(Workload workload) {
-            this.workload = workload;
-        }
-
         @Override
         public Result perform(ProgramClient client, Op op) throws IOException {
-            try {
-                return new ProgramAnswer(op, DescribedWorkloads.find(workload, op), client.ask(op)).result();
-            } catch (ProgramAnswer.Unclear e) {
-                if (!hasWarned.getAndSet(true)) {
-                    LoggerFactory.getLogger(ProgramClient.class)
-                            .warn("The client program: {}. Such answers leave the outcome unknown.", e.getMessage());
-                }
-                throw e;
-            }
+            return new ProgramAnswer(op, DescribedWorkloads.find(workload, op), client.ask(op)).result();
         }
 
         @Override

@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class DatabaseLimitsControl {
 
-    /** Every seventh value is written, and then its operation ends with an error. MyISAM keeps it. */
+    /** Some values are written, and then their operation ends with an error. MyISAM keeps them. */
     private static final String WRITES_THAT_STAY = """
             setup: CREATE TABLE ordeal_registers (name varchar(100) PRIMARY KEY, value bigint) ENGINE=MyISAM
             write:
               - INSERT INTO ordeal_registers VALUES ($key, $value) ON DUPLICATE KEY UPDATE value = VALUES(value)
-              - SELECT (SELECT 1 UNION ALL SELECT 2 FROM DUAL WHERE $value % 7 = 0)
+              - SELECT (SELECT 1 UNION ALL SELECT 2 FROM DUAL WHERE $value BETWEEN 3 AND 6)
             """;
 
     @TempDir

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.workload.DescribedWorkloads;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.RegisterWorkload;
@@ -86,35 +87,34 @@ class ProgramClientTest {
     /** The operation is one of the workload; the last column is the value that it completes with, or the outcome. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            register | cas      | {'ok':false}                          | unclear
-            register | cas      | {'ok':0}                              | unclear
+            register | cas      | {'ok':false}                          | refused
+            register | cas      | {'ok':0}                              | refused
             register | write    | {'ok':0}                              | null
             register | cas      | {'ok':null,'fail':'another value'}    | FAIL
             register | cas      | {'ok':false,'fail':'another value'}   | FAIL
             register | cas      | {'fail':null}                         | FAIL
-            register | cas      | {'fail':false}                        | unclear
+            register | cas      | {'fail':false}                        | refused
             register | cas      | {'fail':null,'info':'reset'}          | INFO
-            register | cas      | {'fail':'no','info':'reset'}          | unclear
-            register | cas      | {'ok':true,'fail':'no'}               | unclear
-            register | write    | {'ok':null,'error':'timeout'}         | unclear
-            register | write    | {'ok':null}{'fail':'no'}              | unclear
+            register | cas      | {'fail':'no','info':'reset'}          | refused
+            register | cas      | {'ok':true,'fail':'no'}               | refused
+            register | write    | {'ok':null,'error':'timeout'}         | INFO
             register | read     | {'ok':'2','fail':null,'info':''}      | 2
-            register | read     | {'ok':true,'value':2}                 | unclear
+            register | read     | {'ok':true,'value':2}                 | refused
             counter  | read     | {'ok':null}                           | 0
             set      | read     | {'ok':['1',2]}                        | [1, 2]
             set      | read     | {'ok':null}                           | []
             bank     | read     | {'ok':{'a':'5'}}                      | {a=5}
-            ids      | generate | {'ok':null}                           | unclear
+            ids      | generate | {'ok':null}                           | refused
             mutex    | acquire  | {'ok':true}                           | null
-            mutex    | acquire  | {'ok':false}                          | unclear
+            mutex    | acquire  | {'ok':false}                          | refused
             """)
     void answersAreReadStrictly(String workload, String f, String line, String expected) throws IOException {
         Op op = op(f, null);
         var answer =
                 new ProgramAnswer(op, DescribedWorkloads.find(Workloads.named(workload), op), line.replace('\'', '"'));
-        if (expected.equals("unclear")) {
+        if (expected.equals("refused")) {
             assertThatThrownBy(answer::result)
-                    .isInstanceOf(ProgramAnswer.Unclear.class)
+                    .isInstanceOf(InvalidPlanException.class)
                     .hasMessageContaining(answer.line());
         } else if (answer.result().outcome() == Outcome.OK) {
             Object found = KeyedValue.of(answer.result().value()).value();
