@@ -210,6 +210,11 @@ final class HistoryFile implements Closeable {
         return (isRead && kept != null) || location.isStored();
     }
 
+    /** Returns whether all events fit into the heap at once, beside what a check has kept. */
+    boolean fitsInMemory() {
+        return keptBytes <= Runtime.getRuntime().maxMemory() / 3;
+    }
+
     /** Returns all events at once. */
     Whole whole() throws IOException {
         Whole known = whole;
@@ -422,8 +427,8 @@ final class HistoryFile implements Closeable {
         first = first == null ? event : first;
         last = event;
         check.accept(event);
+        keptBytes += EVENT_BYTES + Footprint.of(event.value());
         if (kept != null) {
-            keptBytes += EVENT_BYTES + Footprint.of(event.value());
             kept.add(event, responder);
             kept = keptBytes > MOST_KEPT_BYTES ? null : kept;
         }

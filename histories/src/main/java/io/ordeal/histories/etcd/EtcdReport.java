@@ -5,7 +5,6 @@ import io.ordeal.histories.audit.AnomalyEvidence.Anomaly;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.budget.Budget;
-import io.ordeal.histories.budget.BudgetExceededException;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.etcd.ReportRequest.Status;
 import io.ordeal.histories.format.Truncation;
@@ -116,17 +115,17 @@ public final class EtcdReport {
         if (found.isPresent()) {
             return judged(found.get(), incomplete);
         }
-        var search = new WriterSearch(read, order, Budget.start(limits.time(), Long.MAX_VALUE, limits.nanoClock()));
-        try {
-            found = search.run();
-        } catch (BudgetExceededException over) {
-            return withoutViolation(new Finding.Unknown(
-                    "%s; the requests explain all before revision %s of %s"
-                            .formatted(over.getMessage(), search.farthest(), order.last()),
-                    NO_ANOMALY));
-        }
-        return found.map(it -> judged(it, incomplete.or(this::laterStart)))
-                .orElseGet(() -> withoutViolation(valid(order.last(), search.unknownWriters(read.requests()))));
+        WriterSearch.Searched searched =
+                WriterSearch.search(read, order, Budget.start(limits.time(), Long.MAX_VALUE, limits.nanoClock()));
+        return switch (searched.ending()) {
+            case EXPLAINED -> withoutViolation(valid(order.last(), searched.unknownWriters()));
+            case REFUTED -> judged(searched.violation().orElseThrow(), incomplete.or(this::laterStart));
+            case UNDECIDED ->
+                withoutViolation(new Finding.Unknown(
+                        "no time left: the limit is %s ms; the requests explain all before revision %s of %s"
+                                .formatted(limits.time().toMillis(), searched.revision(), order.last()),
+                        NO_ANOMALY));
+        };
     }
 
     /** Returns a doubt if the first answer has a revision that the requests before it cannot have made. */

@@ -24,17 +24,23 @@ import org.jspecify.annotations.Nullable;
 /** What the answers and watches of a report say, by revision, key and lease. */
 final class RevisionIndex {
 
+    private static final Long SEVERAL = Long.MIN_VALUE;
+
     private final Map<Long, ReportRequest> writers = new HashMap<>();
     private final NavigableMap<Long, List<ReportRequest>> readers = new TreeMap<>();
     private final Map<Long, Sighting> sightings = new HashMap<>();
 
     /** By key and revision of a change, the latest revision at which a read still saw that change. */
-    private final Map<String, NavigableMap<Long, Long>> lasting = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Lasting>> lasting = new HashMap<>();
 
     private final Set<String> seenValues = new HashSet<>();
     private final Map<Long, Long> grants = new HashMap<>();
     private final Map<Long, List<ReportRequest>> revocations = new HashMap<>();
     private final Map<Long, Set<String>> leased = new HashMap<>();
+
+    /** By value, the lease with which it is put, or {@link #SEVERAL}. */
+    private final Map<String, Long> leaseOfValue = new HashMap<>();
+
     private boolean hasVersions;
 
     /**
@@ -43,6 +49,9 @@ final class RevisionIndex {
      * @param value null for a deletion
      */
     record Sighting(ReportEntry entry, String key, @Nullable String value) {}
+
+    /** An entry that shows a key as it still was at revision {@code until}. */
+    record Lasting(ReportEntry entry, Stored stored, long until) {}
 
     RevisionIndex(List<ReportRequest> requests, List<ReportWatch> watches) {
         for (ReportWatch watch : watches) {
@@ -72,14 +81,21 @@ final class RevisionIndex {
             case Txn txn -> {
                 hasVersions |= txn.conditions().stream().anyMatch(condition -> condition.version() > 0);
                 txn.steps().forEach(step -> {
-                    if (step instanceof Put put && put.lease() != 0) {
-                        leased.computeIfAbsent(put.lease(), _ -> new TreeSet<>(KeyVersions::compare))
-                                .add(put.key());
+                    if (step instanceof Put put) {
+                        addPut(put);
                     }
                 });
             }
             default -> {}
         }
+    }
+
+    private void addPut(Put put) {
+        if (put.lease() != 0) {
+            leased.computeIfAbsent(put.lease(), _ -> new TreeSet<>(KeyVersions::compare))
+                    .add(put.key());
+        }
+        leaseOfValue.merge(put.value(), put.lease(), (one, other) -> one.equals(other) ? one : SEVERAL);
     }
 
     private void addAnswer(ReportRequest request) {
@@ -104,7 +120,11 @@ final class RevisionIndex {
         if (!stored.value().equals(ReportReader.EMPTY)) {
             sightings.putIfAbsent(stored.revision(), new Sighting(entry, stored.key(), stored.value()));
         }
-        lasting.computeIfAbsent(stored.key(), _ -> new TreeMap<>()).merge(stored.revision(), at, Math::max);
+        lasting.computeIfAbsent(stored.key(), _ -> new TreeMap<>())
+                .merge(
+                        stored.revision(),
+                        new Lasting(entry, stored, at),
+                        (one, other) -> other.until() > one.until() ? other : one);
     }
 
     /** Returns the transaction whose answer says that it made a revision. */
@@ -125,11 +145,12 @@ final class RevisionIndex {
         return sightings.keySet();
     }
 
-    /** Returns whether a read shows that a revision left a key as it was. */
-    boolean isUnchanged(String key, long revision) {
-        NavigableMap<Long, Long> changes = lasting.get(key);
-        Map.Entry<Long, Long> before = changes == null ? null : changes.lowerEntry(revision);
-        return before != null && before.getValue() >= revision;
+    /** Returns a read which shows that a revision left a key as it was. */
+    Optional<Lasting> unchanged(String key, long revision) {
+        return Optional.ofNullable(lasting.get(key))
+                .map(changes -> changes.lowerEntry(revision))
+                .map(Map.Entry::getValue)
+                .filter(before -> before.until() >= revision);
     }
 
     boolean wasSeen(String value) {
@@ -153,7 +174,7 @@ final class RevisionIndex {
     /**
      * Returns the last revision whose writers no longer matter for a key at {@code revision}, because a read since then has shown all about the key.
      *
-     * @param withLease whether its lease matters, too, which no read shows
+     * @param withLease whether its lease matters, too, which a read only shows through the value
      */
     long settled(String key, long revision, boolean withLease) {
         for (Map.Entry<Long, List<ReportRequest>> each :
@@ -168,7 +189,9 @@ final class RevisionIndex {
                         return each.getKey();
                     }
                     if (found.isPresent() && (found.get().version() > 0 || !hasVersions)) {
-                        return withLease ? found.get().revision() - 1 : each.getKey();
+                        boolean isOpen = withLease
+                                && SEVERAL.equals(leaseOfValue.get(found.get().value()));
+                        return isOpen ? found.get().revision() - 1 : each.getKey();
                     }
                 }
             }

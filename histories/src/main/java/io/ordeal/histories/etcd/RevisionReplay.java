@@ -251,7 +251,8 @@ final class RevisionReplay {
                         ReportViolation.of(kind, "no revision up to then wrote " + Edn.text(key), however, request));
     }
 
-    private static String text(Write write) {
+    /** Says which request made a write, and what that did. */
+    static String text(Write write) {
         Held after = write.after();
         return "%s %s revision %s, which %s"
                 .formatted(

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The requests that can have made a revision which no transaction's answer claims: those of unknown outcome, and revocations answered with that revision. */
 final class WriterCandidates {
 
+    private static final int MAX_RECENT = 256;
+
     private final RevisionIndex index;
     private final RevisionOrder order;
 
@@ -34,6 +36,9 @@ final class WriterCandidates {
 
     /** The requests that are the only ones to explain what was seen of some revision. */
     private final BitSet reserved = new BitSet();
+
+    /** The groups of some revisions, which a search asks for again whenever it goes back. */
+    private final Map<Long, List<List<ReportRequest>>> recent = new HashMap<>();
 
     WriterCandidates(List<ReportRequest> requests, RevisionIndex index, RevisionOrder order) {
         this.index = index;
@@ -101,6 +106,13 @@ final class WriterCandidates {
 
     /** Returns the same in groups. It makes no difference which request of a group is chosen, since all of them stay able for later revisions. */
     List<List<ReportRequest>> groups(long revision) {
+        if (recent.size() > MAX_RECENT) {
+            recent.clear();
+        }
+        return recent.computeIfAbsent(revision, this::grouped);
+    }
+
+    private List<List<ReportRequest>> grouped(long revision) {
         var groups = new LinkedHashMap<Integer, List<ReportRequest>>();
         for (ReportRequest request : able(revision)) {
             groups.computeIfAbsent(kinds.getOrDefault(request.number(), request.number()), _ -> new ArrayList<>())
