@@ -168,14 +168,15 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
             case UNKNOWN -> "It is not known whether the store behaved correctly: ";
             default -> "";
         };
-        // An outage that is not required often says why nothing else is known.
-        return results().findings().stream()
-                .filter(finding -> finding.decides(results().verdict())
-                        || finding.decides(Verdict.VACUOUS)
-                        || (!meaning.isEmpty()
-                                && OUTAGES.contains(finding.checker())
-                                && finding.verdict() != Verdict.VALID))
+        String deciding = results().findings().stream()
+                .filter(finding -> finding.decides(results().verdict()) || finding.decides(Verdict.VACUOUS))
                 .map(finding -> finding.checker() + ": " + finding.summary())
                 .collect(Collectors.joining("; ", meaning, ""));
+        // An outage that is not required often says why nothing else is known.
+        return deciding
+                + results().outages().stream()
+                        .filter(outage -> !meaning.isEmpty() && !deciding.contains(outage))
+                        .map(outage -> "\n  outage: " + outage)
+                        .collect(Collectors.joining());
     }
 }

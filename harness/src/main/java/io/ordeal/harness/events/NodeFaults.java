@@ -144,10 +144,7 @@ final class NodeFaults {
                 harmed("upgrade").clear();
                 pending.remove("upgrade");
             }
-            case Fault.Resume resume ->
-                harmed("pause")
-                        .removeIf(node -> resume.equals(new Fault.Resume())
-                                || event.nodes().contains(node));
+            case Fault.Resume _ -> resumed(event);
             case Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ ->
                 harmed(event.fault().packageName()).clear();
             case Fault.Kill _,
@@ -159,6 +156,12 @@ final class NodeFaults {
                     Fault.SkewClocks _ -> {}
         }
         return event.fault() instanceof Fault.Disconnect || event.fault() instanceof Fault.Gradual;
+    }
+
+    /** A schedule may resume only some of the paused nodes. */
+    private void resumed(NemesisEvent event) {
+        boolean isForAll = event.fault().equals(new Fault.Resume());
+        harmed("pause").removeIf(node -> isForAll || event.nodes().contains(node));
     }
 
     /** The victim of an ambush was started again, so that it is not paused any more. */

@@ -34,8 +34,12 @@ public record EndedNode(NodeName node, long exitCode, Restart restart, List<Stri
 
     /** Returns the value of the entry. */
     public Map<String, Object> value() {
-        return new TreeMap<>(
-                Map.of("node", node.value(), "exit", exitCode, "restart", restart.name(), "errors", errors));
+        var value = new TreeMap<String, Object>();
+        value.put("node", node.value());
+        value.put("exit", exitCode);
+        value.put("restart", restart.name());
+        value.put("errors", errors);
+        return value;
     }
 
     /** Returns these entries of a history. */

@@ -38,15 +38,12 @@ public record PressureSample(long until, CpuSample use) {
             ran.put(node.value(), time.ran().toMillis());
             waited.put(node.value(), time.waited().toMillis());
         });
-        return new TreeMap<>(Map.of(
-                "millis",
-                use.interval().toMillis(),
-                "processors",
-                (long) use.processors(),
-                "ran",
-                ran,
-                "waited",
-                waited));
+        var value = new TreeMap<String, Object>();
+        value.put("millis", use.interval().toMillis());
+        value.put("processors", (long) use.processors());
+        value.put("ran", ran);
+        value.put("waited", waited);
+        return value;
     }
 
     /** Returns these entries of a history. */

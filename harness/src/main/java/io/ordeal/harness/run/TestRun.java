@@ -21,7 +21,6 @@ import io.ordeal.nemesis.schedule.ScheduledFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -60,7 +59,7 @@ public final class TestRun {
     public static final String LAG = "lag";
 
     /** The {@code f} of all entries of the nemesis that are no faults. */
-    public static final Set<String> NOTES = Set.of(PHASE, LAG, EndedNode.F, PressureSample.F);
+    public static final List<String> NOTES = List.of(PHASE, LAG, EndedNode.F, PressureSample.F);
 
     private static final int MAX_FAULT_RETRIES = 3;
     private static final Duration PAUSE = Duration.ofMillis(500);

@@ -173,7 +173,7 @@ final class FaultCoverage {
                 lasting.stream().filter(fault -> succeededDuring(fault) > 0).count();
         String during = served == 0
                 ? ", none during a fault"
-                : ", some during %d of %d faults".formatted(served, lasting.size());
+                : ", some during %s of %s faults".formatted(served, lasting.size());
         return String.format(Locale.ROOT, "; %,d after the first fault", succeeded.size())
                 + (succeeded.isEmpty() ? "" : (lasting.isEmpty() ? "" : during) + longestPause());
     }

@@ -55,7 +55,7 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
 
     /** Whether it is about a node that ended by itself. */
     boolean isRestart() {
-        return checker.equals(Restarts.NAME);
+        return checker.equals(RestartFinding.NAME);
     }
 
     /** Whether the run has this verdict because of it. */

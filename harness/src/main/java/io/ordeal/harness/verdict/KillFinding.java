@@ -46,11 +46,14 @@ public final class KillFinding {
                             ? "the disks of this system cannot fail"
                             : "disk faults make them power failures")));
         }
-        Optional<String> why = kills.stream()
+        List<String> reasons = kills.stream()
                 .flatMap(effect -> effect.whyNoPowerFailure().stream())
-                .findFirst();
-        return Optional.of(why.map(reason -> doubted("kills could lose nothing: " + reason))
-                .orElseGet(() -> powerFailures(plan.kills(), kills)));
+                .toList();
+        if (reasons.isEmpty()) {
+            return Optional.of(powerFailures(plan.kills(), kills));
+        }
+        String which = reasons.size() == kills.size() ? "" : "%s of %s ".formatted(reasons.size(), kills.size());
+        return Optional.of(doubted("%skills could lose nothing: %s".formatted(which, reasons.getFirst())));
     }
 
     private static Finding powerFailures(KillMode mode, List<NodeEffect> kills) {

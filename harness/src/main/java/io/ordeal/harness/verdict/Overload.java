@@ -3,7 +3,6 @@ package io.ordeal.harness.verdict;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.run.EndedNode;
 import io.ordeal.harness.run.PressureSample;
 import io.ordeal.histories.op.History;
@@ -66,7 +65,7 @@ final class Overload {
     }
 
     private Optional<String> killedFromOutside() {
-        return ended.isEmpty() || !ended.stream().allMatch(Restarts::isEndedByHost)
+        return ended.isEmpty() || !ended.stream().allMatch(RestartFinding::isEndedByHost)
                 ? Optional.empty()
                 : Optional.of("the host may have ended "
                         + ended.stream().map(node -> node.node().value()).collect(joining(" ")));
@@ -109,7 +108,7 @@ final class Overload {
                 nodes,
                 time / 1e9,
                 (until - from) / 1e9,
-                UserTest.of(plan).isPresent() ? "use fewer nodes or a lower rate(…)" : "lower --nodes or --rate"));
+                Advice.of(plan, "use fewer nodes or a lower rate(…)", "lower --nodes or --rate")));
     }
 
     private static boolean isLong(long time, long from, long until) {

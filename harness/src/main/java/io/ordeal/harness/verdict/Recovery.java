@@ -3,7 +3,6 @@ package io.ordeal.harness.verdict;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.run.ClientRouting;
 import io.ordeal.harness.workload.AbandonedLocks;
 import io.ordeal.harness.workload.AbandonedLocks.Cause;
@@ -164,9 +163,10 @@ final class Recovery {
         }
         long healed = phases.healed().orElse(0L);
         if (wasBusy(healed)) {
-            String less = UserTest.of(plan).isPresent()
-                    ? "use fewer keys(…) or clients(…)"
-                    : "raise --recovery-limit, or lower --keys or --concurrency";
+            String less = Advice.of(
+                    plan,
+                    "use fewer keys(…) or clients(…)",
+                    "raise --recovery-limit, or lower --keys or --concurrency");
             return new Finding(
                     NAME,
                     Verdict.UNKNOWN,
@@ -205,9 +205,10 @@ final class Recovery {
     }
 
     private String text(List<Cause> held) {
-        String remedy = UserTest.of(plan).isPresent()
-                ? "say with breakLock(…) how to free it"
-                : "give the store's file the operation `break`, which frees it";
+        String remedy = Advice.of(
+                plan,
+                "say with breakLock(…) how to free it",
+                "give the store's file the operation `break`, which frees it");
         return held.stream().map(Cause::text).collect(joining("; "))
                 + (held.stream().anyMatch(Cause::hasLease)
                         ? ", although it has a lease"

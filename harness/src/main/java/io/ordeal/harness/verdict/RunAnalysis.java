@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.checker.Check;
@@ -77,7 +76,7 @@ public final class RunAnalysis {
         List<Served> parts = Served.ofParts(workload, phases.main());
         List<Finding> checked = checked(workload, parts, history, limits);
         var findings = new ArrayList<>(checked);
-        findings.addAll(Restarts.findings(plan, history));
+        findings.addAll(RestartFinding.findings(plan, history));
         var coverage = new FaultCoverage(history, phases);
         String remarks = inRecovery(phases)
                 + coverage.figures()
@@ -180,7 +179,7 @@ public final class RunAnalysis {
                         main.size() / seconds,
                         plan.rate(),
                         plan.concurrency(),
-                        UserTest.of(plan).isPresent() ? "clients(…)" : "--concurrency")
+                        Advice.of(plan, "clients(…)", "--concurrency"))
                 : "";
     }
 

@@ -1,7 +1,6 @@
 package io.ordeal.harness.verdict;
 
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.UserTest;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
@@ -43,8 +42,7 @@ final class ShortTimeout {
                 .filter(f -> 2 * givenUp.size() > unserved.size() && isSlow(history, f, timeout))
                 .findFirst()
                 .map(f -> "clients gave up after %s ms, and %s may need longer; raise %s"
-                        .formatted(
-                                timeout.toMillis(), f, UserTest.of(plan).isPresent() ? "timeout(…)" : "--op-timeout"));
+                        .formatted(timeout.toMillis(), f, Advice.of(plan, "timeout(…)", "--op-timeout")));
     }
 
     private static boolean isSlow(History history, String f, Duration timeout) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Judges a node whose process had ended by itself when the run was over. */
-final class Restarts {
+final class RestartFinding {
 
     static final String NAME = "restart";
 
@@ -40,7 +40,7 @@ final class Restarts {
     /** When it was started after that. */
     private final List<Long> starts = new ArrayList<>();
 
-    private Restarts(TestPlan plan, History history, EndedNode ended) {
+    private RestartFinding(TestPlan plan, History history, EndedNode ended) {
         this.plan = plan;
         this.history = history;
         this.ended = ended;
@@ -70,7 +70,7 @@ final class Restarts {
     /** Returns a finding for each such node. */
     static List<Finding> findings(TestPlan plan, History history) {
         return EndedNode.in(history.events()).stream()
-                .map(ended -> new Restarts(plan, history, ended).finding())
+                .map(ended -> new RestartFinding(plan, history, ended).finding())
                 .toList();
     }
 

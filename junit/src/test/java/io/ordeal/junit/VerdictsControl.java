@@ -1,0 +1,141 @@
+package io.ordeal.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.ordeal.harness.verdict.Verdict;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.utility.MountableFile;
+
+/** What a test says about a real container that dies, is starved, keeps a lock, or accepts no client. */
+class VerdictsControl {
+
+    private static final Duration LIMIT = Duration.ofSeconds(8);
+
+    private record Client(String address) {
+
+        Client(GenericContainer<?> node) {
+            this("http://" + node.getHost() + ":" + node.getMappedPort(8080));
+        }
+
+        /** Returns the body of the answer; null if its status is not 200. */
+        @Nullable
+        String send(String method, String path) throws IOException {
+            var request = (HttpURLConnection) URI.create(address + path).toURL().openConnection();
+            request.setRequestMethod(method);
+            request.setReadTimeout(5000);
+            return request.getResponseCode() == 200
+                    ? new String(request.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    : null;
+        }
+    }
+
+    private static GenericContainer<?> node(String defect) {
+        return new GenericContainer<>("ordeal/base:bookworm")
+                .withCopyToContainer(MountableFile.forClasspathResource("verdicts/store.pl"), "/store.pl")
+                .withExposedPorts(8080)
+                .withCommand("perl", "/store.pl", defect)
+                .waitingFor(Wait.forLogMessage("started\n", 1));
+    }
+
+    private static Ordeal started(GenericContainer<?> node) {
+        Ordeal store = Ordeal.of(node);
+        store.start();
+        return store;
+    }
+
+    /** @param afterSome runs before the twentieth write */
+    private static Registers<Client> registers(Ordeal store, Runnable afterSome) {
+        var writes = new AtomicInteger();
+        Registers<Client> test = store.registers(Client::new)
+                .read((client, key) -> client.send("GET", "/keys/" + key))
+                .write((client, key, value) -> {
+                    if (writes.incrementAndGet() == 20) {
+                        afterSome.run();
+                    }
+                    client.send("PUT", "/keys/" + key + "/" + value);
+                })
+                .rate(40)
+                .under();
+        test.recoveryLimit(LIMIT);
+        return test;
+    }
+
+    @Test
+    void nodeThatEndsAtEachStartIsNamedWithItsFirstError() {
+        try (Ordeal store = started(node("dies"))) {
+            Run run =
+                    registers(store, () -> {}).schedule("2s kill n1; 3s start").run(Duration.ofSeconds(4));
+            String cause = "Its exit code is 3, and nodes/n1/server.log says: Unrecoverable error: half a line";
+            assertThatThrownBy(() -> assertThat(run).isLinearizable())
+                    .hasMessageContaining("n1 has ended at each of its starts since the kill at 2.")
+                    .hasMessageContaining(cause);
+            assertThat(run.folder().resolve("report.html")).content().contains(cause);
+        }
+    }
+
+    @Test
+    void outageOfAStarvedNodeIsUnknown() {
+        GenericContainer<?> node = node("slow");
+        try (Ordeal store = started(node)) {
+            Runnable starve = () -> node.getDockerClient()
+                    .updateContainerCmd(node.getContainerId())
+                    .withCpuPeriod(1_000_000L)
+                    .withCpuQuota(1000L)
+                    .exec();
+            Run run = registers(store, starve).run(Duration.ofSeconds(6));
+            assertThatThrownBy(() -> assertThat(run).isAvailable())
+                    .hasMessageStartingWith("It is not known whether the store is available")
+                    .hasMessageContaining("the host is overloaded: n1 mostly waited for a processor");
+            assertThat(run.folder().resolve("history.jsonl")).content().contains("\"f\":\"pressure\"");
+        }
+    }
+
+    private static Locks<Client> locks(Ordeal store) {
+        Locks<Client> test = store.locks(Client::new)
+                .acquire((client, lock) -> client.send("GET", "/acquire/" + lock) != null)
+                .release((client, lock) -> client.send("GET", "/release/" + lock))
+                .timeout(Duration.ofSeconds(1))
+                .schedule("2s pause n1; 4s resume");
+        test.recoveryLimit(LIMIT);
+        return test;
+    }
+
+    @Test
+    void lockOfAnAcquireWithoutAnAnswerIsNamedOrBroken() {
+        try (Ordeal store = started(node("none"))) {
+            Run held = locks(store).run(Duration.ofSeconds(5));
+            assertThat(held.verdict()).isEqualTo(Verdict.UNKNOWN);
+            assertThatThrownBy(() -> assertThat(held).isValid())
+                    .hasMessageContaining("may still be held by the acquire of process")
+                    .hasMessageContaining("breakLock");
+            Locks<Client> breaking = locks(store).breakLock((client, lock) -> client.send("GET", "/release/" + lock));
+            assertThat(breaking.run(Duration.ofSeconds(5))).isValid().isAvailable();
+        }
+    }
+
+    @Test
+    void logsAreKeptIfNoClientConnects() {
+        try (Ordeal store = started(node("none"))) {
+            Registers<Integer> test = store.registers(node -> node.getMappedPort(9999))
+                    .read((_, _) -> null)
+                    .write((_, _, _) -> {});
+            String message =
+                    catchThrowable(() -> assertThat(test.run()).isValid()).getMessage();
+            assertThat(message).startsWith("No client connected to n1");
+            Path logs = Path.of(String.valueOf(message).split("The logs of the nodes are in ", 2)[1]);
+            assertThat(logs.resolve("n1/server.log")).content().contains("started");
+        }
+    }
+}
