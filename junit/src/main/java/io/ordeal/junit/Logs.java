@@ -11,6 +11,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * are tested, too, if there are operations for them.
  */
 public final class Logs<C> extends KeyedTest<C, Logs<C>> {
+
+    /** Transactions whose steps have not told their client to commit, so that they can have no effect. */
+    private final Set<Op> uncommitted = ConcurrentHashMap.newKeySet();
 
     Logs(Ordeal ordeal, Ordeal.Connector<C> connector) {
         super(ordeal, connector, "append and poll");
@@ -30,7 +37,7 @@ public final class Logs<C> extends KeyedTest<C, Logs<C>> {
     @FunctionalInterface
     public interface Append<C> {
 
-        /** Returns its offset. */
+        /** Returns its offset; -1 if the store has acknowledged the element without one. */
         long append(C client, String log, String element) throws Exception;
     }
 
@@ -58,7 +65,7 @@ public final class Logs<C> extends KeyedTest<C, Logs<C>> {
     @FunctionalInterface
     public interface Transact<C> {
 
-        /** Begins a transaction, runs {@code steps}, and commits it if they return true; aborts it if they return false. */
+        /** Begins a transaction, runs {@code steps}, and commits it if they return true; aborts it if they return false. If they throw, it must not commit. */
         void transact(C client, Steps steps) throws Exception;
     }
 
@@ -105,25 +112,45 @@ public final class Logs<C> extends KeyedTest<C, Logs<C>> {
     }
 
     private Result transacted(Transact<C> operation, C client, Op op, String suffix) throws Exception {
-        List<TransactionStep> steps = TransactionStep.allOf(op.value());
-        boolean aborts = LogWorkload.aborts(steps.getLast());
-        int number = steps.size() - (aborts ? 1 : 0);
+        List<TransactionStep> all = TransactionStep.allOf(op.value());
+        boolean aborts = LogWorkload.aborts(all.getLast());
+        List<TransactionStep> steps = all.subList(0, all.size() - (aborts ? 1 : 0));
         var completed = new ArrayList<List<@Nullable Object>>();
-        operation.transact(client, () -> {
-            completed.clear();
-            for (TransactionStep step : steps.subList(0, number)) {
-                var single = new Op(op.time(), op.process(), "" + step.f(), Arrays.asList(step.key(), step.value()));
-                Object found =
-                        KeyedValue.of(call(client, single, suffix).value()).value();
-                completed.add(Arrays.asList(step.f(), step.key(), found));
-            }
-            return !aborts;
-        });
-        if (completed.size() < number) {
+        var commits = new AtomicBoolean();
+        uncommitted.add(op);
+        try {
+            operation.transact(client, () -> {
+                completed.clear();
+                for (TransactionStep step : steps) {
+                    completed.add(performed(step, client, op, suffix));
+                }
+                if (!aborts && !commits.get() && !uncommitted.remove(op)) {
+                    throw new TimeoutException("its time was over");
+                }
+                commits.set(!aborts);
+                return !aborts;
+            });
+        } catch (Exception e) {
+            throw commits.get() ? e : new WithoutEffect(e);
+        } finally {
+            uncommitted.remove(op);
+        }
+        if (completed.size() < steps.size()) {
             throw new AssertionError(
                     "The steps of a transaction were not performed: call their method run, and let its exceptions pass.");
         }
         return aborts ? Result.fail(op.value(), "aborted") : Result.ok(completed);
+    }
+
+    private List<@Nullable Object> performed(TransactionStep step, C client, Op txn, String suffix) throws Exception {
+        var single = new Op(txn.time(), txn.process(), "" + step.f(), Arrays.asList(step.key(), step.value()));
+        Object found = KeyedValue.of(call(client, single, suffix).value()).value();
+        return Arrays.asList(step.f(), step.key(), found);
+    }
+
+    @Override
+    boolean withdraws(Op op) {
+        return uncommitted.remove(op);
     }
 
     private static List<List<Object>> entries(List<Entry> polled) {

@@ -16,7 +16,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         source = "Jepsen: Bufstream 0.1.0, 2024",
         link = "https://jepsen.io/analyses/bufstream-0.1.0",
         fault = "late packets",
-        anomaly = {"in a transaction that it aborted", "all of that transaction has taken effect", "must return it, too"
+        anomaly = {
+            "in a transaction that it aborted",
+            "no poll can return",
+            "all of that transaction has taken effect",
+            "must return it, too"
         },
         valid = "Kafka 4.1.0 with transaction.version=2",
         seeds = 16)

@@ -2,217 +2,207 @@ package io.ordeal.histories.datatype.log;
 
 import io.ordeal.histories.audit.Anomalies;
 import io.ordeal.histories.audit.Audit;
-import io.ordeal.histories.audit.AuditByKey;
-import io.ordeal.histories.audit.ExpectedValues;
 import io.ordeal.histories.audit.Finding;
 import io.ordeal.histories.audit.Phrases;
-import io.ordeal.histories.audit.Values;
+import io.ordeal.histories.datatype.log.LogStep.Append;
+import io.ordeal.histories.datatype.log.LogStep.Commit;
+import io.ordeal.histories.datatype.log.LogStep.Consume;
+import io.ordeal.histories.datatype.log.LogStep.Poll;
 import io.ordeal.histories.format.Edn;
-import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.model.MisfitException;
 import io.ordeal.histories.op.Event.Invocation;
+import io.ordeal.histories.op.Footprint;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a log, such as a partition of Kafka: {@code append} of an element returns its offset, and {@code poll} of an offset returns
- * {@code [[offset element] ...]} from there on, which may be some of them, or none. The consumers of a group {@code consume} from a position that the
- * store keeps, and {@code commit} it. A {@code txn} has several appends and polls as its steps. After Jepsen's workload for Kafka.
+ * Checks logs, such as the partitions of Kafka: an append returns the offset of its element, and a poll returns {@code [[offset element] ...]} from some offset
+ * on, which may be some of the entries, or none. Histories have {@linkplain LogSteps Ordeal's form} or {@linkplain KafkaSteps Jepsen's}.
  *
- * <p>Finds elements that are lost or skipped, stand at two offsets, or at one that another element has, those of appends that failed, offsets
- * that go back, and transactions of which only a part took effect.
+ * <p>Finds elements that are lost or skipped, stand at two offsets, or at one that another element has, elements of appends that failed, offsets that go back,
+ * transactions of which only a part took effect, and transactions that read each other's elements. The finding is unknown if no poll has returned an element
+ * that was acknowledged.
  */
 public final class LogAudit implements Audit {
 
-    static final ExpectedValues EXPECTED = new ExpectedValues(
-            "log",
-            "append, poll, consume, commit and txn",
-            "append of 7 with its offset, poll of an offset or consume with [[3 7] [4 8]], and commit of an offset");
+    /** The operations after this many bytes forget their values, so evidence has nil for them. */
+    private static final long MOST_KEPT_BYTES = 32 << 20;
+
+    private static final int OPERATION_BYTES = 200;
 
     private final Anomalies anomalies = new Anomalies();
-    /** What is known to be at an offset, with the operation that shows it. */
-    private final TreeMap<Long, Entry> byOffset = new TreeMap<>();
+    private final Unjudged unjudged = new Unjudged();
+    private final LogSteps own;
+    private final KafkaSteps kafka = new KafkaSteps(unjudged);
+    private final Map<Object, Partition> logs = new LinkedHashMap<>();
+    private final CommitOrder commits = new CommitOrder(anomalies);
+    /** By process. */
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    /** The offsets that appends of unknown outcome got. They count if their transaction turns out to have committed. */
+    private final List<LogEntry> uncertain = new ArrayList<>();
 
-    private final Map<Object, Element> elements = new LinkedHashMap<>();
-    /** By the index of an append: the greatest offset that was known when it began, or that the same transaction got before. */
-    private final Map<Long, Entry> before = new LinkedHashMap<>();
+    private boolean hasForm;
+    private boolean isKafka;
+    private long keptBytes;
+    private @Nullable Finding finding;
 
-    private final List<Operation> polls = new ArrayList<>();
-    private final LogConsumers consumers = new LogConsumers(anomalies);
-    private @Nullable Entry greatest;
+    /** @param before by log that it appends to, the last entry that was certainly there before its next step */
+    private record Pending(LogCall call, Map<Partition, @Nullable LogEntry> before) {}
 
-    /** An element at its offset, as an operation shows it. */
-    record Entry(long offset, Object element, Operation shown) {
-
-        String did() {
-            String verb = switch (shown.f()) {
-                case "append" -> "appended";
-                case "consume" -> "consumed";
-                default -> "read";
-            };
-            return "%s %s at offset %s".formatted(verb, Edn.text(element), offset);
-        }
-
-        String because() {
-            return "Because %s, ".formatted(Phrases.did(shown, did()));
-        }
+    private LogAudit(boolean isKeyed) {
+        own = new LogSteps(isKeyed, unjudged);
     }
 
-    private static final class Element {
-        /** Appends that may have taken effect. One without an answer may have been repeated. */
-        private int attempts;
-
-        private int copies;
-        private @Nullable Operation failed;
-        private @Nullable Entry first;
-    }
-
-    private LogAudit() {}
-
-    /** Begins to audit a log. */
+    /** Begins to audit one log, or several if all operations have steps that name their logs. */
     public static Audit begin() {
-        return new LogAudit();
+        return new LogAudit(false);
     }
 
     /** Begins to audit several logs, whose values are {@code [log value]}, and transactions over them. */
     public static Audit beginByKey() {
-        return new LogTransactionAudit(new AuditByKey(LogAudit::begin));
+        return new LogAudit(true);
     }
 
-    private Element element(Object value) {
-        return elements.computeIfAbsent(value, _ -> new Element());
+    private Partition log(LogStep step) {
+        return logs.computeIfAbsent(step.log(), name -> new Partition(name, anomalies));
+    }
+
+    private List<LogStep> steps(Operation operation) {
+        return isKafka ? kafka.of(operation) : own.of(operation);
     }
 
     @Override
     public void begins(Invocation invocation) {
-        switch (invocation.f()) {
-            case "append" -> {
-                element(Values.argument(invocation)).attempts++;
-                if (greatest != null) {
-                    before.put(invocation.index(), greatest);
-                }
-            }
-            case "consume" -> consumers.begins(invocation);
-            case "poll", "commit" -> {}
-            default -> throw EXPECTED.unknown(invocation);
+        if (KafkaSteps.isControl(invocation.f())) {
+            return;
         }
+        chooseForm(invocation);
+        var call = new LogCall(invocation, !isKafka && LogSteps.aborts(invocation));
+        var before = new LinkedHashMap<Partition, @Nullable LogEntry>();
+        int number = 0;
+        for (LogStep step : steps(new Operation(invocation, Optional.empty()))) {
+            Partition log = log(step);
+            if (step instanceof Append append) {
+                log.element(append.element()).appendBegins(call, number++);
+                before.put(log, log.lastAppended);
+            } else if (step instanceof Consume) {
+                log.consumers().begins(call);
+            }
+        }
+        pending.put(invocation.process(), new Pending(call, before));
+    }
+
+    /** The first operation with steps decides. */
+    private void chooseForm(Invocation invocation) {
+        boolean fitsKafka = KafkaSteps.hasSteps(invocation);
+        boolean isEmpty = invocation.value() instanceof List<?> steps && steps.isEmpty();
+        if (hasForm && fitsKafka != isKafka && !isEmpty) {
+            throw new MisfitException("event %s: expected %s, as in the operations before, not %s %s"
+                    .formatted(
+                            invocation.index(),
+                            isKafka
+                                    ? "a send, poll or txn with Jepsen's steps [:send log element] and [:poll]"
+                                    : "append, poll, consume, commit or txn, without Jepsen's steps [:send log element] and [:poll]",
+                            invocation.f(),
+                            Edn.text(invocation.value())));
+        }
+        isKafka = hasForm ? isKafka : fitsKafka;
+        hasForm = true;
     }
 
     @Override
     public void ends(Operation operation) {
-        switch (operation.f()) {
-            case "append" -> appendEnds(operation, Values.argument(operation.invocation()));
-            case "commit" -> consumers.committed(operation);
-            default -> {
-                if (operation.outcome() == Outcome.OK) {
-                    read(operation);
+        if (KafkaSteps.isControl(operation.f())) {
+            kafka.control(operation);
+            return;
+        }
+        Pending open = Objects.requireNonNull(pending.remove(operation.process()));
+        LogCall call = open.call();
+        List<LogStep> steps = steps(operation);
+        call.ends(operation);
+        for (LogStep step : steps) {
+            switch (step) {
+                case Append append -> appended(open, append);
+                case Poll poll -> polled(open, poll);
+                case Consume consume -> {
+                    log(step).polled(call, null, false, consume.entries(), element -> read(open, element));
+                    log(step).consumers().consumed(call, consume.entries());
                 }
+                case Commit commit -> log(step).consumers().committed(call, commit.position());
             }
         }
-    }
-
-    private void appendEnds(Operation append, Object value) {
-        switch (append.outcome()) {
-            case OK -> appended(new Entry(EXPECTED.number(append, append.result()), value, append));
-            case FAIL -> {
-                element(value).attempts--;
-                element(value).failed = append;
-            }
-            case INFO -> {}
-        }
-    }
-
-    private void appended(Entry entry) {
-        anomalies.count("append");
-        long begun = entry.shown().invokedAt();
-        Entry last = before.get(begun);
-        if (last != null && entry.offset() <= last.offset()) {
-            anomalies.add(
-                    "offset that goes back",
-                    last.because() + "later appends get greater offsets.",
-                    entry.shown(),
-                    entry.did(),
-                    last.shown());
-        }
-        before.put(begun, entry);
-        if (greatest == null || entry.offset() > greatest.offset()) {
-            greatest = entry;
-        }
-        learn(entry);
-    }
-
-    private void read(Operation read) {
-        anomalies.count(read.f());
-        List<Entry> entries = entries(read);
-        long next = read.f().equals("poll") ? EXPECTED.number(read, read.argument()) : 0;
-        for (Entry entry : entries) {
-            if (entry.offset() < next) {
-                anomalies.add(
-                        "offset that goes back",
-                        "Entries are returned in their order, and from where a poll begins.",
-                        read,
-                        "got %s at offset %s, and not one from %s on"
-                                .formatted(Edn.text(entry.element()), entry.offset(), next));
-            }
-            next = entry.offset() + 1;
-            learn(entry);
-        }
-        if (read.f().equals("poll")) {
-            polls.add(read);
+        count(call, steps);
+        if (keptBytes > MOST_KEPT_BYTES) {
+            call.forgetValues();
         } else {
-            consumers.consumed(read, entries);
+            keptBytes += OPERATION_BYTES + Footprint.of(operation.argument()) + Footprint.of(operation.result());
         }
     }
 
-    static List<Entry> entries(Operation read) {
-        var entries = new ArrayList<Entry>();
-        for (Object each : EXPECTED.list(read, read.result())) {
-            List<?> pair = EXPECTED.list(read, each, 2);
-            entries.add(new Entry(
-                    EXPECTED.number(read, pair.getFirst()),
-                    Objects.requireNonNull(Plain.comparable(pair.getLast())),
-                    read));
+    private void count(LogCall call, List<LogStep> steps) {
+        if (call.outcome != Outcome.OK) {
+            return;
         }
-        return entries;
+        if (call.f.equals("poll") || call.f.equals("consume")) {
+            anomalies.count(call.f);
+        } else if (steps.stream().anyMatch(Poll.class::isInstance)) {
+            anomalies.count("poll");
+        }
     }
 
-    private void learn(Entry entry) {
-        Element element = element(entry.element());
-        Entry there = byOffset.putIfAbsent(entry.offset(), entry);
-        if (there != null && !there.element().equals(entry.element())) {
-            anomalies.add(
-                    "two elements at one offset",
-                    there.because() + "nothing else can be there.",
-                    entry.shown(),
-                    entry.did(),
-                    there.shown());
+    private void appended(Pending open, Append append) {
+        LogCall call = open.call();
+        Partition log = log(append);
+        LogElement element = log.element(append.element());
+        if (call.isAcknowledged()) {
+            anomalies.count("append");
+        } else if (call.outcome == Outcome.FAIL && !call.aborts) {
+            element.appendFails();
         }
-        if (there == null && ++element.copies > Math.max(1, element.attempts) && element.first != null) {
-            anomalies.add(
-                    "duplicate",
-                    element.first.because()
-                            + "and it was appended only %s, it is nowhere else."
-                                    .formatted(element.attempts <= 1 ? "once" : element.attempts + " times"),
-                    entry.shown(),
-                    entry.did(),
-                    element.first.shown());
+        LogEntry before = isKafka ? null : open.before().get(log);
+        if (append.offset() == null && before != null && call.isAcknowledged()) {
+            log.appendedBehind(call, element, before);
         }
-        if (element.attempts == 0 && element.failed == null) {
-            anomalies.add(
-                    "element out of nowhere",
-                    "No operation had begun to append %s.".formatted(Edn.text(entry.element())),
-                    entry.shown(),
-                    entry.did());
+        if (append.offset() == null || call.hasFailed()) {
+            return;
         }
-        element.first = element.first == null ? entry : element.first;
+        if (call.outcome == Outcome.INFO) {
+            uncertain.add(new LogEntry(append.offset(), element, call));
+        } else {
+            open.before().put(log, log.appended(call, element, append.offset(), before));
+        }
+    }
+
+    private void polled(Pending open, Poll poll) {
+        Partition log = log(poll);
+        LogEntry last = log.polled(open.call(), poll.from(), true, poll.entries(), element -> read(open, element));
+        LogEntry before = open.before().get(log);
+        if (last != null && open.before().containsKey(log) && (before == null || last.offset > before.offset)) {
+            open.before().put(log, last);
+        }
+    }
+
+    /** Kafka's consumers are no part of a transaction, so they do not see its elements. In other stores they may. */
+    private void read(Pending open, LogElement element) {
+        LogCall reader = open.call();
+        LogCall writer = element.onlyWriter();
+        if (writer != null && !writer.equals(reader)) {
+            commits.read(reader, !open.before().isEmpty(), element, writer);
+        } else if (writer != null && isKafka) {
+            anomalies.add(
+                    "precommitted read",
+                    "A poll returns only the elements of transactions that have committed.",
+                    reader.operation(),
+                    "read %s in the transaction that appended it".formatted(element.text()));
+        }
     }
 
     @Override
@@ -221,45 +211,59 @@ public final class LogAudit implements Audit {
     }
 
     @Override
-    public Finding finding() {
-        elements.forEach((value, element) -> {
-            if (element.attempts == 0 && element.failed != null && element.first != null) {
-                boolean aborted =
-                        element.failed.completion().flatMap(Completion::error).equals(Optional.of("aborted"));
-                String because = aborted
-                        ? Phrases.did(
-                                element.failed,
-                                "appended %s in a transaction that it aborted,".formatted(Edn.text(value)))
-                        : Phrases.failed(element.failed, "append of " + Edn.text(value));
-                anomalies.add(
-                        "aborted read",
-                        "Because %s, no poll can return %s.".formatted(because, aborted ? Edn.text(value) : "it"),
-                        element.first.shown(),
-                        element.first.did(),
-                        element.failed);
-            }
-        });
-        polls.forEach(poll -> checkGaps(poll, EXPECTED.number(poll, poll.argument())));
-        consumers.check(byOffset);
-        return anomalies.finding("every element stayed where it was appended", "append", "poll");
+    public Unjudged unjudged() {
+        return unjudged;
     }
 
-    /** What stands between the offset of a poll and the last entry that it returned must be among its entries, since no later poll looks there. */
-    private void checkGaps(Operation poll, long from) {
-        var offsets = new TreeMap<Long, Entry>();
-        entries(poll).forEach(entry -> offsets.put(entry.offset(), entry));
-        if (offsets.isEmpty() || offsets.lastKey() < from) {
-            return;
+    @Override
+    public Finding finding() {
+        if (finding == null) {
+            finding = judged();
         }
-        for (Entry entry : byOffset.subMap(from, offsets.lastKey()).values()) {
-            if (!offsets.containsKey(entry.offset())) {
-                anomalies.add(
-                        "skipped element",
-                        entry.because() + "a poll that returns what is behind it must return it, too.",
-                        poll,
-                        "read from offset %s to %s without it".formatted(from, offsets.lastKey()),
-                        entry.shown());
+        return finding;
+    }
+
+    private Finding judged() {
+        logs.values().forEach(Partition::checkAborted);
+        commits.check();
+        for (LogEntry entry : uncertain) {
+            if (entry.shown.isCommitted()) {
+                entry.element.log.learn(entry.shown, entry.element, entry.offset);
+            } else {
+                unjudged.add("the offset of a send that may not have taken effect", entry.shown.ended);
             }
         }
+        var unseen = new ArrayList<LogElement>();
+        logs.values().forEach(log -> unseen.addAll(check(log)));
+        String reads = anomalies.counted("consume") > 0 ? "consume" : "poll";
+        Finding found = anomalies.finding("every element stayed where it was appended", "append", reads);
+        if (!(found instanceof Finding.Valid) || unseen.isEmpty()) {
+            return found;
+        }
+        return new Finding.Unknown(
+                "%s acknowledged but unseen: %s. Only polls up to the end of each log can show that nothing was lost"
+                        .formatted(
+                                Phrases.severalWere(unseen.size(), "element"),
+                                Phrases.some(unseen.stream()
+                                        .limit(10)
+                                        .map(LogElement::text)
+                                        .toList())),
+                found.evidence());
+    }
+
+    /** Returns the elements that were acknowledged, and never returned. */
+    private List<LogElement> check(Partition log) {
+        List<LogEntry> entries = log.checkEntries();
+        var order = new OffsetOrder(log, entries, anomalies);
+        var missing = new MissingElements(log, entries, anomalies);
+        if (isKafka) {
+            order.noteRealTime(unjudged);
+            missing.checkOvertaken();
+        } else {
+            order.checkRealTime();
+        }
+        order.checkProcesses();
+        missing.checkWithoutOffset();
+        return missing.unseen();
     }
 }

@@ -1,14 +1,12 @@
 package io.ordeal.histories.datatype.log;
 
 import io.ordeal.histories.audit.Anomalies;
-import io.ordeal.histories.audit.Phrases;
 import io.ordeal.histories.audit.Span;
-import io.ordeal.histories.datatype.log.LogAudit.Entry;
-import io.ordeal.histories.op.Event.Invocation;
-import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.datatype.log.LogStep.Found;
 import io.ordeal.histories.op.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the consumers of a log that belong to one group. They share a position, which the store keeps once it is committed. A new consumer begins there, so
@@ -25,137 +23,142 @@ import java.util.stream.Stream;
  */
 final class LogConsumers {
 
+    private final Partition log;
     private final Anomalies anomalies;
+    /** In the order in which they ended. */
     private final List<Consumed> all = new ArrayList<>();
+    /** By offset, when the first consumer that got it began. */
+    private final Map<Long, Long> consumed = new LinkedHashMap<>();
+
     private final List<Commit> commits = new ArrayList<>();
-    /** By process, the greatest position from which it must go on: its own, or that of the group when it began. */
-    private final Map<Long, Commit> positions = new LinkedHashMap<>();
+    /** By process, the last commit that it must know: its own, or the last one of the group when it began. */
+    private final Map<Long, Optional<Commit>> known = new LinkedHashMap<>();
 
-    private final List<Repeated> repeated = new ArrayList<>();
-    private Commit greatest = new Commit(Optional.empty(), Long.MIN_VALUE);
+    /** Of the commits that succeeded, the one that began last. */
+    private Optional<Commit> latest = Optional.empty();
 
-    private record Consumed(Operation operation, List<Entry> entries) {}
+    /** @param known the last commit that the consumer must know */
+    private record Consumed(
+            LogCall call, long first, long last, @Nullable Commit known) {}
 
-    private record Commit(Optional<Operation> operation, long position) {
+    private record Commit(LogCall call, long position) {}
 
-        Commit or(Commit other) {
-            return other.position() > position ? other : this;
-        }
-    }
-
-    /**
-     * A consumer got what was committed before.
-     *
-     * @param known number of the commits that had ended
-     */
-    private record Repeated(Consumed consumed, Commit commit, int known) {}
-
-    LogConsumers(Anomalies anomalies) {
+    LogConsumers(Partition log, Anomalies anomalies) {
+        this.log = log;
         this.anomalies = anomalies;
     }
 
     /** A consumer that was there before another one has committed may not know that yet. */
-    void begins(Invocation consume) {
-        positions.putIfAbsent(consume.process(), greatest);
+    void begins(LogCall consume) {
+        known.putIfAbsent(consume.process, latest);
     }
 
-    void committed(Operation operation) {
-        if (operation.outcome() == Outcome.FAIL) {
+    void committed(LogCall call, long position) {
+        if (call.hasFailed()) {
             return;
         }
-        var commit = new Commit(Optional.of(operation), LogAudit.EXPECTED.number(operation, operation.argument()));
+        var commit = new Commit(call, position);
         commits.add(commit);
-        if (operation.outcome() == Outcome.OK) {
-            greatest = greatest.or(commit);
-            positions.merge(operation.process(), commit, Commit::or);
+        if (call.outcome == Outcome.OK) {
+            latest = latest.filter(other -> other.call().begun > call.begun).or(() -> Optional.of(commit));
+            known.put(call.process, Optional.of(commit));
         }
     }
 
-    void consumed(Operation operation, List<Entry> entries) {
-        if (entries.isEmpty()) {
-            return;
-        }
-        var consumed = new Consumed(operation, entries);
-        all.add(consumed);
-        Commit commit = Objects.requireNonNull(positions.get(operation.process()));
-        if (entries.getFirst().offset() < commit.position()) {
-            repeated.add(new Repeated(consumed, commit, commits.size()));
+    void consumed(LogCall call, List<Found> entries) {
+        List<Long> offsets =
+                entries.stream().map(Found::offset).filter(Objects::nonNull).toList();
+        if (!offsets.isEmpty()) {
+            offsets.forEach(offset -> consumed.merge(offset, call.begun, Math::min));
+            Commit commit = known.getOrDefault(call.process, Optional.empty()).orElse(null);
+            all.add(new Consumed(call, offsets.getFirst(), offsets.getLast(), commit));
         }
     }
 
-    /** @param log all that is known to be in the log */
-    void check(NavigableMap<Long, Entry> log) {
-        checkSkipped(log);
-        repeated.stream().filter(each -> !isExplained(each)).forEach(this::addRepeated);
+    /** @param entries all that is known to be in the log, by offset */
+    void check(List<LogEntry> entries) {
+        commits.sort(Comparator.comparingLong(commit -> commit.call().begun));
+        checkSkipped(entries);
+        checkRepeated();
     }
 
-    /** What stands before the last entry that a consumer gets, this one or another one has got, too. */
-    private void checkSkipped(NavigableMap<Long, Entry> log) {
-        var begun = new LinkedHashMap<Long, Long>();
-        for (Consumed each : all) {
-            each.entries()
-                    .forEach(entry ->
-                            begun.merge(entry.offset(), each.operation().invokedAt(), Math::min));
-        }
-        // Of each offset and those before it, the one that was consumed last, if at all.
-        var latest = new TreeMap<Long, Entry>();
-        Entry last = null;
-        for (Entry entry : log.values()) {
-            if (last == null || time(begun, entry) > time(begun, last)) {
-                last = entry;
-                latest.put(entry.offset(), entry);
+    /** What stands before the last entry that a consumer gets, this one or another one has got, too, unless a client has committed past it. */
+    private void checkSkipped(List<LogEntry> entries) {
+        // By position, when the first commit of at least that began.
+        var passed = new TreeMap<Long, Long>();
+        for (Commit commit : commits) {
+            if (passed.isEmpty() || commit.position() > passed.lastKey()) {
+                passed.put(commit.position(), commit.call().begun);
             }
         }
-        var reported = new LinkedHashSet<Entry>();
-        all.sort(Comparator.comparingLong(each -> each.operation().endedAt()));
+        // Of each offset and those before it, the one that the group was done with last, if at all, and when.
+        var latestDone = new TreeMap<Long, Map.Entry<LogEntry, Long>>();
+        long last = Long.MIN_VALUE;
+        for (LogEntry entry : entries) {
+            Map.Entry<Long, Long> commit = passed.higherEntry(entry.offset);
+            long done = Math.min(
+                    consumed.getOrDefault(entry.offset, Span.NEVER), commit == null ? Span.NEVER : commit.getValue());
+            if (done > last) {
+                last = done;
+                latestDone.put(entry.offset, Map.entry(entry, done));
+            }
+        }
+        var reported = new LinkedHashSet<Long>();
         for (Consumed each : all) {
-            Map.Entry<Long, Entry> before =
-                    latest.lowerEntry(each.entries().getLast().offset());
-            if (before != null
-                    && time(begun, before.getValue()) > each.operation().endedAt()
-                    && reported.add(before.getValue())) {
-                addSkipped(before.getValue(), each);
+            var before = latestDone.lowerEntry(each.last());
+            if (before != null && before.getValue().getValue() > each.call().ended && reported.add(before.getKey())) {
+                addSkipped(before.getValue().getKey(), each);
             }
         }
     }
 
-    private static long time(Map<Long, Long> begun, Entry entry) {
-        return begun.getOrDefault(entry.offset(), Span.NEVER);
-    }
-
-    private void addSkipped(Entry entry, Consumed by) {
+    private void addSkipped(LogEntry entry, Consumed by) {
         anomalies.add(
                 "element skipped by the group",
                 entry.because() + "a consumer must get it before one gets what is behind it.",
-                by.operation(),
-                "consumed offset %s, and no process had consumed %s"
-                        .formatted(by.entries().getLast().offset(), entry.offset()),
-                entry.shown());
+                by.call().operation(),
+                "consumed offset %s%s, and no process had consumed %s"
+                        .formatted(by.last(), log.named(" of "), entry.offset),
+                entry.shown.operation());
     }
 
-    private void addRepeated(Repeated each) {
-        Operation commit = each.commit().operation().orElseThrow();
-        long position = each.commit().position();
+    /** A consumer gets less than was committed only if a commit of less may have taken effect since. */
+    private void checkRepeated() {
+        // By position, the latest end of a commit of at most that, among the commits that have begun.
+        var ends = new TreeMap<Long, Long>();
+        int next = 0;
+        for (Consumed each : all) {
+            for (; next < commits.size() && commits.get(next).call().begun < each.call().ended; next++) {
+                Commit commit = commits.get(next);
+                long end = commit.call().committedBy;
+                if (latestEnd(ends, commit.position()) < end) {
+                    Iterator<Long> later =
+                            ends.tailMap(commit.position()).values().iterator();
+                    while (later.hasNext() && later.next() <= end) {
+                        later.remove();
+                    }
+                    ends.put(commit.position(), end);
+                }
+            }
+            Commit commit = each.known();
+            if (commit != null && latestEnd(ends, each.first()) < commit.call().begun) {
+                addRepeated(each, commit);
+            }
+        }
+    }
+
+    private static long latestEnd(NavigableMap<Long, Long> ends, long position) {
+        Map.Entry<Long, Long> end = ends.floorEntry(position);
+        return end == null ? Long.MIN_VALUE : end.getValue();
+    }
+
+    private void addRepeated(Consumed each, Commit commit) {
         anomalies.add(
                 "position that goes back",
                 "Because %s, and no process has committed less since then, a consumer that begins later gets what is there and behind it."
-                        .formatted(Phrases.did(commit, "committed offset " + position)),
-                each.consumed().operation(),
-                "consumed offset " + each.consumed().entries().getFirst().offset(),
-                commit);
-    }
-
-    /** Returns whether another commit, of less, may have taken effect in between. */
-    private boolean isExplained(Repeated each) {
-        long since = each.commit().operation().orElseThrow().invokedAt();
-        long until = each.consumed().operation().endedAt();
-        long first = each.consumed().entries().getFirst().offset();
-        // Most likely, it is one of the last.
-        return Stream.concat(
-                        commits.subList(0, each.known()).reversed().stream(),
-                        commits.subList(each.known(), commits.size()).stream())
-                .anyMatch(other -> other.position() <= first
-                        && other.operation().orElseThrow().returnedAt() > since
-                        && other.operation().orElseThrow().invokedAt() < until);
+                        .formatted(commit.call().did("committed offset " + commit.position() + log.named(" of "))),
+                each.call().operation(),
+                "consumed offset " + each.first() + log.named(" of "),
+                commit.call().operation());
     }
 }

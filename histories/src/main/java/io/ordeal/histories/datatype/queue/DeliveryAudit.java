@@ -196,7 +196,9 @@ public final class DeliveryAudit implements Audit {
                 "lost element",
                 "Because %s, a process must get it before the queue is empty."
                         .formatted(Phrases.did(enqueue, "enqueued " + Edn.text(enqueue.argument()))),
-                "However, %s, and no process has got it.".formatted(Phrases.did(found, "found the queue empty")),
+                "However, %s, and no process has got it."
+                        .formatted(Phrases.did(
+                                found, found.f().equals("drain") ? "drained the queue" : "found the queue empty")),
                 enqueue,
                 found);
     }

@@ -4,6 +4,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,17 @@ final class QueueBlock {
     /** A drain returned an element of the block number {@code ahead} before it came to this block. */
     record Drained(int ahead, Operation drain) {}
 
-    /** The order of the elements requires that {@code begun} takes effect before {@code ended}, which ended before the other began. */
-    record Conflict(Operation ended, Operation begun) {}
+    /**
+     * The order of the elements requires that {@code begun} takes effect before {@code ended}, which ended before the other began.
+     *
+     * @param read another read that shows this order
+     */
+    record Conflict(Operation ended, Operation begun, Optional<Operation> read) {
+
+        Conflict(Operation ended, Operation begun) {
+            this(ended, begun, Optional.empty());
+        }
+    }
 
     /**
      * The earliest moments at which the operations of the block can be over.
@@ -194,7 +204,14 @@ final class QueueBlock {
         Operation at(@Nullable Operation before, Operation from, Operation until) {
             Operation at = beginsLast(before, from);
             if (conflict == null && at.invokedAt() > until.returnedAt()) {
-                conflict = new Conflict(until, at);
+                Optional<Operation> longest = reads.stream()
+                        .filter(read ->
+                                read.first() <= enqueues && read.last() >= dequeues - 1 && read.last() > read.first())
+                        .filter(read -> !read.operation().equals(until)
+                                && !read.operation().equals(at))
+                        .max(Comparator.comparingInt(read -> read.last() - read.first()))
+                        .map(Read::operation);
+                conflict = new Conflict(until, at, longest);
             }
             return at;
         }

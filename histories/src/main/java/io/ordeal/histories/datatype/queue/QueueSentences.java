@@ -63,7 +63,8 @@ public final class QueueSentences {
     /** Adds that no order of the elements fits the times of some operations. A conflict of a drain with itself stands for the order of its elements. */
     static void addConflicts(Anomalies anomalies, List<Conflict> conflicts) {
         List<Operation> all = conflicts.stream()
-                .flatMap(conflict -> Stream.of(conflict.begun(), conflict.ended()))
+                .flatMap(conflict ->
+                        Stream.concat(conflict.read().stream(), Stream.of(conflict.begun(), conflict.ended())))
                 .distinct()
                 .toList();
         boolean isLoss = all.stream()
@@ -71,10 +72,21 @@ public final class QueueSentences {
         String facts = conflicts.stream().limit(FEW).map(QueueSentences::fact).collect(joining("; "));
         anomalies.add(
                 isLoss ? "lost element" : "reordered element",
-                "Elements join the queue at its end and leave it at its front%s."
-                        .formatted(isLoss ? ", and a dequeue of unknown outcome removes one at most" : ""),
-                "However, no order of the elements explains that %s%s."
-                        .formatted(facts, conflicts.size() > FEW ? "; and " + (conflicts.size() - FEW) + " more" : ""),
+                "Elements join the queue at its end and leave it at its front%s.%s"
+                        .formatted(
+                                isLoss ? ", and a dequeue of unknown outcome removes one at most" : "",
+                                conflicts
+                                        .getFirst()
+                                        .read()
+                                        .map(read -> " Their order is known, since %s.".formatted(did(read)))
+                                        .orElse("")),
+                "However, %s that %s%s."
+                        .formatted(
+                                conflicts.getFirst().read().isPresent()
+                                        ? "the order that reads show does not allow"
+                                        : "no order of the elements explains",
+                                facts,
+                                conflicts.size() > FEW ? "; and " + (conflicts.size() - FEW) + " more" : ""),
                 all.stream().filter(operation -> !QueueBlock.isNever(operation)).toArray(Operation[]::new));
     }
 

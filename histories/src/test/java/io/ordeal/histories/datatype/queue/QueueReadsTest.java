@@ -101,6 +101,6 @@ class QueueReadsTest {
         Script script = read(enqueue(used().invoke(0, "enqueue", 1), 1, 2), 1, 2L);
         Finding finding = of(read(script.ok(0, "enqueue", 1), 1, 1L, 2L));
         assertThat(finding).isInstanceOf(Finding.Invalid.class);
-        assertThat(finding.words()).contains("no order of the elements explains that process 1 read [2]");
+        assertThat(finding.words()).contains("that process 1 read [2]");
     }
 }
