@@ -59,6 +59,7 @@ static int perform_flush(struct flush *flush) {
     if (fails) {
         fail(EIO, &disk->failed_syncs);
     }
+    atomic_fetch_add(&disk->writes, flush->is_ours);
     sigset_t former;
     lock(&former); // what other threads write from now on is not synced
     restate(flush);

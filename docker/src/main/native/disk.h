@@ -74,7 +74,7 @@ struct disk {
     _Atomic uint64_t failed_syncs;
     _Atomic uint64_t slow_syncs;
     _Atomic int32_t rings;     // processes that have an io_uring, whose requests nobody sees
-    _Atomic uint64_t writes;   // counts writes of data, as evidence that they come here
+    _Atomic uint64_t writes;   // counts writes and syncs of data, as evidence that they come here
     _Atomic int32_t locked;    // 0, 1 while the mutex is made, 2 from then on
     pthread_mutex_t mutex;     // of all processes that write
     uint64_t time;             // counts writes and syncs

@@ -38,6 +38,7 @@ public final class ProcessFaults {
         if (killed.tookEffect() || node.running()) {
             return node.disk()
                     .whyNothingIsLost()
+                    .filter(_ -> !killed.hasLostData())
                     .map(killed::withoutPowerFailure)
                     .orElse(killed);
         }

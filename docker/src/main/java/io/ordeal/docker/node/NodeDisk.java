@@ -166,7 +166,7 @@ public final class NodeDisk {
 
     /** Drops what was not synced, once the process is gone. Returns what that was; empty if kills lose nothing. */
     Optional<PowerFailure> dropUnsynced() {
-        if (!losesUnsynced || whyNothingIsLost().isPresent()) {
+        if (!losesUnsynced || refusal.or(problem).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(LossReport.read(run("lose").lines()));
@@ -174,7 +174,13 @@ public final class NodeDisk {
 
     /** Returns why kills lose nothing although they should. */
     public Optional<String> whyNothingIsLost() {
-        return losesUnsynced ? refusal.or(problem) : Optional.empty();
+        if (!losesUnsynced) {
+            return Optional.empty();
+        }
+        return refusal.or(problem)
+                .or(() -> isWritten()
+                        ? Optional.empty()
+                        : Optional.of("its program has written nothing in the folder of its data"));
     }
 
     /** Returns whether the process has written data where this disk is, so that it will notice a fault. */

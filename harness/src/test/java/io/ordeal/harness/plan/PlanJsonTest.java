@@ -19,8 +19,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PlanJsonTest {
 
-    private static final List<String> OPTIONAL =
-            List.of("system", "definition", "commit", "image", "density", "swarmFaults", "availability");
+    private static final List<String> OPTIONAL = List.of(
+            "system",
+            "definition",
+            "commit",
+            "image",
+            "density",
+            "swarmFaults",
+            "availability",
+            "powerFailures",
+            "strictNames");
     private static final TestPlan PLAN = Plans.plan(7, "kill");
 
     @Test

@@ -1,0 +1,93 @@
+package io.ordeal.harness.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.histories.format.HistoryReader;
+import io.ordeal.histories.format.HistoryWriter;
+import io.ordeal.histories.format.Truncation;
+import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.histories.op.History;
+import io.ordeal.nemesis.fault.DiskLoss;
+import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.fault.PowerFailure;
+import io.ordeal.nemesis.topology.NodeName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KillFindingTest {
+
+    private static final NodeName N1 = new NodeName("n1");
+    private static final NodeEffect GONE = new NodeEffect(N1, true, "gone");
+    private static final List<DiskLoss> LOSSES = List.of(
+            new DiskLoss.Length("/data/log", 9000, 4096),
+            new DiskLoss.Range("/data/\"slot\" 1", 512, 1024),
+            new DiskLoss.Rename("/data/next", "/data/state"),
+            new DiskLoss.Creation("/data/next"),
+            new DiskLoss.Deletion("/data/old"));
+
+    private static History history(NodeEffect effect) {
+        var facts = new TreeMap<>(effect.facts());
+        facts.put("effect", true);
+        Map<String, Object> value = Map.of(
+                "fault",
+                "kill all",
+                "does",
+                "n1",
+                "effect",
+                true,
+                "evidence",
+                Map.of("n1", effect.text()),
+                "nodes",
+                Map.of("n1", facts));
+        return History.of(List.of(new Disturbance(0, 0, "kill", value)));
+    }
+
+    private static Finding finding(String faults, NodeEffect effect) {
+        TestPlan plan = TestPlan.builder()
+                .system("store.yaml", "port: 1")
+                .faults(faults)
+                .build();
+        return KillFinding.of(plan, history(effect)).orElseThrow();
+    }
+
+    @Test
+    void storedHistoryNamesEachLoss(@TempDir Path folder) throws IOException {
+        var failure = new PowerFailure(9000, 5928, LOSSES, List.of("/data/large"));
+        Path file = folder.resolve("history.jsonl");
+        try (var writer = HistoryWriter.create(file)) {
+            writer.append(history(GONE.withPowerFailure(failure)).events().getFirst());
+        }
+        var stored = (Disturbance)
+                HistoryReader.read(file, Truncation.REFUSED).events().getFirst();
+        assertThat(NemesisEvent.of(stored).flatMap(event -> event.effect(N1)).flatMap(NodeEffect::powerFailure))
+                .contains(failure);
+        assertThat(failure.effect())
+                .isEqualTo("cut /data/log from 9000 to 4096 bytes, lost 1024 bytes at offset 512 of /data/\"slot\" 1,"
+                        + " undid the rename of /data/next to /data/state and undid 2 more changes");
+    }
+
+    @Test
+    void saysWhetherKillsCouldLoseAnything() {
+        assertThat(finding("kill", GONE).summary()).startsWith("kills could lose nothing");
+        assertThat(finding("kill,disk", GONE.withPowerFailure(new PowerFailure(0, 0, LOSSES)))
+                        .summary())
+                .startsWith("kills were power failures; 1 of 1 lost something");
+    }
+
+    @Test
+    void powerFailuresThatCouldNotLoseSomethingAreNotPlainlyValid() {
+        Finding unseen =
+                finding("kill,disk", GONE.withPowerFailure(new PowerFailure(0, 0, List.of(), List.of("/data/large"))));
+        Finding refused = finding("kill,disk", GONE.withoutPowerFailure("it is linked statically"));
+        assertThat(unseen.summary()).contains("could lose nothing of /data/large");
+        assertThat(refused.summary()).contains("could lose nothing: it is linked statically");
+        assertThat(List.of(unseen.verdict(), refused.verdict())).containsOnly(Verdict.UNKNOWN);
+    }
+}
