@@ -34,10 +34,6 @@ final class FindingJson {
     private FindingJson() {}
 
     /** @param explanations of an invalid history */
-    static String line(String file, Judgement judgement, Verdict verdict, List<Explanation> explanations) {
-        return line(file, judgement, verdict, explanations, new Unjudged());
-    }
-
     static String line(
             String file, Judgement judgement, Verdict verdict, List<Explanation> explanations, Unjudged unjudged) {
         Finding finding = judgement.finding();
