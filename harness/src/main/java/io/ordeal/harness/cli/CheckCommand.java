@@ -7,6 +7,7 @@ import io.ordeal.harness.plan.ShellCommand;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.Verdict;
+import io.ordeal.histories.audit.AnomalyEvidence;
 import io.ordeal.histories.check.Algorithm;
 import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.checker.Check;
@@ -468,8 +469,11 @@ final class CheckCommand implements Callable<Integer> {
         boolean isTransactional = transactions(finding.checker()).isPresent();
         boolean isWhole = history.canBeReadAgain()
                 && history.operations() <= MOST_EXPLAINED
+                && history.fitsInMemory()
                 && (!isTransactional || history.isRead());
-        if (!isWhole && !isTransactional) {
+        boolean explainsItself = isTransactional
+                || finding.evidence().filter(AnomalyEvidence.class::isInstance).isPresent();
+        if (!isWhole && !explainsItself) {
             return List.of();
         }
         Explainer explainer = isWhole

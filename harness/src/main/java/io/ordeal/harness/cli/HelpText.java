@@ -26,11 +26,15 @@ final class HelpText {
     private record Group(String heading, List<String> options) {}
 
     private static final List<Group> GROUPS = List.of(
-            group("What is tested", "system workload faults schedule reads shortcuts"),
+            group("What is tested", "system workload faults schedule power-failures strict-names reads shortcuts"),
             group("Cluster and load", "cluster nodes keys concurrency rate density op-timeout swarm"),
-            group("What is promised", "checker model consistency assume independent initial nil-reads"),
+            group(
+                    "What is promised",
+                    "checker model consistency assume independent initial nil-reads total accounts negative-balances"),
             group("Limits", "time-limit recovery-limit availability fail-fast for max-failures memory algorithm"),
-            group("Many runs", "seed seeds runs stop-after repeat shard control outside-only whole-server"),
+            group(
+                    "Many runs",
+                    "seed seeds runs until-failure stop-after repeat shard control outside-only whole-server"),
             group("Files", "join allow-truncated minimal report json page name previous store list"),
             group(
                     "Member",
