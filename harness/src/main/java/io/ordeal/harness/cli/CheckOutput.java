@@ -145,10 +145,6 @@ final class CheckOutput {
         RunSummary.print(explanations, "the page that --report writes", text);
     }
 
-    void write(String history, Judgement judgement, Verdict verdict, List<Explanation> explanations) {
-        write(history, judgement, verdict, explanations, new Unjudged());
-    }
-
     /** Writes a finding for programs. */
     void write(
             String history, Judgement judgement, Verdict verdict, List<Explanation> explanations, Unjudged unjudged) {

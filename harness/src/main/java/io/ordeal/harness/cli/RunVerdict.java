@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 final class RunVerdict {
 
     /** The options that change what is asked of a history. */
-    private static final List<String> QUESTIONS =
-            List.of("--checker", "--model", "--consistency", "--assume", "--initial", "--nil-reads");
+    private static final List<String> QUESTIONS = Stream.concat(
+                    Stream.of("--checker", "--model", "--consistency", "--assume", "--initial", "--nil-reads"),
+                    BankOptions.NAMES.stream())
+            .toList();
 
     private final HistoryFile history;
     private final boolean isSameQuestion;

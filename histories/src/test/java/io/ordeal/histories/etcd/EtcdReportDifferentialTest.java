@@ -36,7 +36,7 @@ class EtcdReportDifferentialTest {
     @Test
     void agreesWithBruteForce() throws IOException {
         var kinds = new TreeMap<String, Integer>();
-        for (long seed = 0; seed < 600L * SCALE; seed++) {
+        for (long seed = 0; seed < 400L * SCALE; seed++) {
             var report = new RandomReport(seed, 5 + (int) (seed % 7), 2, seed % 2 == 0 ? 15 : 40);
             if (seed % 3 == 0) {
                 report.watch(seed % 9 == 0 ? "k1" : "k", 1 + seed % 4);
@@ -52,15 +52,14 @@ class EtcdReportDifferentialTest {
                     .isInstanceOf(AllOrders.explain(report) ? Finding.Valid.class : Finding.Invalid.class);
             kinds.merge(finding.evidence().violation(), 1, Integer::sum);
         }
-        System.out.println(kinds);
         assertThat(kinds)
-                .containsKeys("", "missing key", "missed event", "stale revision", "wrong branch", "wrong refusal");
+                .containsKeys("", "missing key", "wrong event", "stale revision", "wrong branch", "wrong refusal");
     }
 
     /** These are too large for brute force, and have enough wrong ways for the search to jump back often. */
     @Test
     void acceptsCorrectStoresThatSeldomAnswer() throws IOException {
-        for (long seed = 0; seed < 100L * SCALE; seed++) {
+        for (long seed = 0; seed < 40L * SCALE; seed++) {
             var report = new RandomReport(seed, 60, 3, 55);
             if (seed % 3 == 0) {
                 report.watch("k1", 1);

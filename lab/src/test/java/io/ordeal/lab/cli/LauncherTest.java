@@ -283,6 +283,29 @@ class LauncherTest {
         assertThat(folder.resolve("builds")).doesNotExist();
     }
 
+    private Ended withAddressSpace(int kibibytes, Map<String, String> environment) throws Exception {
+        String script = folder.resolve("checkout/ordeal").toString();
+        return run(List.of("bash", "-c", "ulimit -v " + kibibytes + " && exec \"$0\" check", script), environment);
+    }
+
+    @Test
+    void javaFitsIntoALimitOnAddressSpaceOrTheLimitIsNamed() throws Exception {
+        assertThat(withAddressSpace(4_000_000, Map.of("SHOW", "1")).output())
+                .contains("-XX:CompressedClassSpaceSize=128m", "-XX:ErrorFile=/dev/null", "started")
+                .doesNotContain("-Xmx");
+        assertThat(withAddressSpace(1_228_800, Map.of("SHOW", "1")).output()).contains("-Xmx300m");
+        assertThat(withAddressSpace(1_228_800, Map.of("SHOW", "1", "JAVA_TOOL_OPTIONS", "-Xmx99m"))
+                        .output())
+                .doesNotContain("-Xmx300m");
+        assertThat(withAddressSpace(512_000, Map.of()))
+                .isEqualTo(
+                        new Ended(
+                                255,
+                                "ordeal: ulimit -v allows 500 MiB of address space, but Java needs 964 MiB; raise the limit\n"));
+        assertThat(withAddressSpace(2_048_000, Map.of("NO_JVM", "No room")).output())
+                .contains("Java does not start within the 2000 MiB of address space that ulimit -v allows: No room");
+    }
+
     @Test
     void failuresDoNotEndLikeAViolation() throws Exception {
         var build = ordeal("checkout", Map.of("BUILD_FAILS", "1"));

@@ -1,0 +1,137 @@
+package io.ordeal.harness.cli;
+
+import static io.ordeal.harness.cli.CommandResult.ordeal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.store.RunFolder;
+import io.ordeal.harness.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code check} on the folder of a run ends as the run did. */
+class CheckRunVerdictTest {
+
+    private static final String LINEARIZABLE = """
+            {"index":0,"process":0,"type":"invoke","f":"write","value":["r0",1]}
+            {"index":1,"process":0,"type":"ok","f":"write","value":["r0",1]}
+            {"index":2,"process":1,"type":"invoke","f":"read","value":["r0",null]}
+            {"index":3,"process":1,"type":"ok","f":"read","value":["r0",1]}
+            """;
+
+    @TempDir
+    private Path store = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | --workload register,set,counter --faults none --time-limit 1s
+            1 | --workload register,set --faults partition --reads local --time-limit 5s
+            3 | --workload register,queue --faults none --time-limit 1s --rate 3
+            """)
+    void simulatedRunsEndAlike(int code, String options) {
+        var arguments =
+                new ArrayList<>(List.of("test", "--cluster", "sim", "--seed", "7", "--store", store.toString()));
+        arguments.addAll(List.of(options.split(" ")));
+        assertThat(ordeal(arguments).code()).isEqualTo(code);
+        for (String name : List.of("latest", "latest/history.jsonl")) {
+            CommandResult checked = ordeal("check", store.resolve(name).toString());
+            assertThat(checked.code()).as("%s", checked).isEqualTo(code);
+            assertThat(checked.out()).doesNotContain("in the run, ");
+        }
+    }
+
+    /** @param findings in JSON, with ' for " */
+    private RunFolder run(String workload, Verdict verdict, String findings) throws IOException {
+        TestPlan plan = TestPlan.builder().faults("none").seed(7).build();
+        RunFolder run = RunFolder.create(store, plan, Instant.EPOCH);
+        Files.writeString(run.plan(), Files.readString(run.plan()).replace("\"register\"", '"' + workload + '"'));
+        Files.writeString(run.history(), LINEARIZABLE);
+        Files.writeString(
+                run.results(),
+                "{'verdict':'%s','findings':[%s]}".formatted(verdict, findings).replace('\'', '"'));
+        return run;
+    }
+
+    private static String finding(String checker, Verdict verdict) {
+        return "{'checker':'%s','verdict':'%s','summary':'the reason'}".formatted(checker, verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "elections, INVALID",
+        "invariants, INVALID",
+        "linearizable, INVALID",
+        "recovery, UNKNOWN",
+        "kill, VACUOUS",
+        "of-a-later-release, INVALID"
+    })
+    void findingsThatTheHistoryDoesNotShowCount(String checker, Verdict verdict) throws IOException {
+        RunFolder run = run("register", verdict, finding(checker, verdict));
+        run.compressHistory();
+        Path page = store.resolve("page.html");
+        for (Path path : List.of(run.path(), run.history())) {
+            CommandResult checked = ordeal("check", path.toString(), "--json", "-", "--report", page.toString());
+            assertThat(checked.code()).as("%s", checked).isEqualTo(verdict.exitCode());
+            assertThat(checked.err()).containsSubsequence("the run", checker, "the reason", verdict.name());
+            assertThat(checked.out().lines().toList().getLast())
+                    .contains(checker)
+                    .doesNotContain("\"valid?\":true");
+            assertThat(page).content().contains("the reason");
+        }
+    }
+
+    @Test
+    void findingsThatDidNotCountInTheRunDoNotCountNow() throws IOException {
+        RunFolder run = run("register", Verdict.VALID, finding("availability", Verdict.INVALID));
+        assertThat(ordeal("check", run.path().toString()).code()).isZero();
+    }
+
+    @Test
+    void searchThatHadReachedALimitIsDecidedNow() throws IOException {
+        RunFolder run = run("register", Verdict.UNKNOWN, finding("linearizable", Verdict.UNKNOWN));
+        CommandResult checked = ordeal("check", run.path().toString(), "--time-limit", "10m");
+        assertThat(checked.code()).isZero();
+        assertThat(checked.out()).contains("in the run, linearizable was UNKNOWN");
+    }
+
+    @Test
+    void anotherQuestionGetsItsOwnAnswerAndAWordAboutTheRun() throws IOException {
+        RunFolder run = run("register", Verdict.INVALID, finding("elections", Verdict.INVALID));
+        CommandResult checked = ordeal("check", run.path().toString(), "--model", "register");
+        assertThat(checked.code()).isZero();
+        assertThat(checked.out()).containsSubsequence("the run itself was INVALID", "elections: the reason");
+    }
+
+    @Test
+    void runWhoseCheckersOnlyItsTestHasEndsAsItsResultsSay() throws IOException {
+        RunFolder run = run("object", Verdict.INVALID, finding("linearizable", Verdict.INVALID));
+        assertThat(ordeal("check", run.path().toString()).code()).isEqualTo(1);
+    }
+
+    @Test
+    void runWithoutResultsSaysWhatIsNotJudged() throws IOException {
+        RunFolder run = run("register", Verdict.VALID, "");
+        Files.writeString(run.results(), "{\"verd");
+        assertThat(ordeal("check", run.path().toString()).out())
+                .contains("cannot be read", "only its history is judged");
+        Files.delete(run.results());
+        assertThat(ordeal("check", run.path().toString()).out()).contains("the run has no results.json");
+    }
+
+    @Test
+    void suiteIsRefusedWithOneOfItsRuns() throws IOException {
+        RunFolder run = run("register", Verdict.VALID, "");
+        Files.writeString(store.resolve("suite.json"), "{}");
+        CommandResult checked = ordeal("check", store.toString());
+        assertThat(checked.code()).isEqualTo(254);
+        assertThat(checked.err()).contains("this is a suite", run.path().toString());
+    }
+}
