@@ -24,6 +24,6 @@ public record Following(Consumer<Event> listener, Generator inner) implements Ge
     @Override
     public Generator after(Event event) {
         listener.accept(event);
-        return this;
+        return new Following(listener, inner.after(event));
     }
 }

@@ -122,14 +122,14 @@ final class Overload {
     }
 
     /**
-     * Returns the nodes that waited at least half of the time, and got less than half of a processor. Nodes that spin wait, too, but only for each
+     * Returns the nodes that waited at least half of the time, and got less than a quarter of a processor. Nodes that spin wait, too, but only for each
      * other: they get most of what the host has.
      */
     private static List<NodeName> starved(CpuSample use) {
         return use.nodes().entrySet().stream()
                 .filter(node -> !isSaturated(use)
                         && PressureSample.hasWaited(node.getValue(), use.interval())
-                        && node.getValue().ran().multipliedBy(2).compareTo(use.interval()) < 0)
+                        && node.getValue().ran().multipliedBy(4).compareTo(use.interval()) < 0)
                 .map(Map.Entry::getKey)
                 .toList();
     }

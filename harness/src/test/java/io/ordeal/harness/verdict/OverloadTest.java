@@ -67,6 +67,7 @@ class OverloadTest {
     @Test
     void littleOrBriefPressureIsNoExcuse() {
         assertThat(verdict(outage(4, 40, 100, 600))).isEqualTo(Verdict.INVALID);
+        assertThat(verdict(outage(4, 40, 750, 1250))).isEqualTo(Verdict.INVALID);
         assertThat(verdict(outage(0, 12, 100, 1900))).isEqualTo(Verdict.INVALID);
     }
 
