@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -161,11 +162,14 @@ final class TestCommand extends Subcommand {
         long first = seed.orElseGet(() -> RunOptions.drawSeed());
         Optional<Schedule> given = schedule.map(TestCommand::read);
         Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named());
-        TestPlan settings = SystemFile.set(run.settings(), system)
+        TestPlan chosen = SystemFile.set(run.settings(), system)
                 .workload(workload)
                 .faults("none")
                 .cluster(cluster)
                 .build();
+        TestPlan settings = schedule.isPresent() && namesDisk()
+                ? chosen.toBuilder().powerFailures(true).build()
+                : chosen;
         List<FaultPackage> packages = packages(settings, notes::add);
         LongFunction<TestPlan> plans = number -> {
             TestPlan drawn = swarm.plan(settings, packages, first + number);
@@ -186,6 +190,11 @@ final class TestCommand extends Subcommand {
             SeriesResults results = SeriesProgress.run(title, plans, limits, store.folder(), console);
             return console.exitCode(results.worst().exitCode());
         }
+    }
+
+    /** A schedule replaces the faults that are named, but not their power failures. */
+    private boolean namesDisk() {
+        return Stream.of(faults.split(",", -1)).map(String::strip).anyMatch(FaultPackages.DISK.name()::equals);
     }
 
     /** Returns the settings that options name, which no seed draws. */

@@ -74,6 +74,13 @@ class SeriesTest {
     }
 
     @Test
+    void scheduleKeepsThePowerFailuresOfNamedDiskFaults() throws IOException {
+        test("--faults", "kill,disk", "--schedule", "100ms kill n1", "--time-limit", "200ms", "--seed", "1");
+        assertThat(new RunFolder(store.resolve("latest")).readPlan().powerFailures())
+                .isTrue();
+    }
+
+    @Test
     void validRunsAreNotKept() throws IOException {
         var ended = test("--runs", "5", "--seed", "3", "--time-limit", "5", "--faults", "none");
         assertThat(ended.code()).as("%s", ended).isZero();
