@@ -298,10 +298,11 @@ final class CheckCommand implements Callable<Integer> {
             Model<?> usual = linearizable.model();
             return Checkers.named(own.name(), options(initial.isPresent() ? beginning(usual) : usual));
         }
-        boolean hasOptions = own.name().equals(BankOptions.CHECKER)
-                || ((isGiven(CONSISTENCY) || isGiven(ASSUME))
-                        && transactions(own.name()).isPresent());
-        return hasOptions
+        if (own.name().equals(BankOptions.CHECKER)) {
+            return Checkers.bank(bank.rules());
+        }
+        return (isGiven(CONSISTENCY) || isGiven(ASSUME))
+                        && transactions(own.name()).isPresent()
                 ? Checkers.named(own.name(), options(Checkers.Options.standard().model()))
                 : own;
     }
@@ -319,8 +320,7 @@ final class CheckCommand implements Callable<Integer> {
                 usual,
                 algorithm,
                 named(CONSISTENCY, consistency, ConsistencyModel::named),
-                named(ASSUME, assumption, KeyAssumption::named),
-                bank.rules());
+                named(ASSUME, assumption, KeyAssumption::named));
     }
 
     private static <T> T named(String option, String name, Function<String, T> find) {
@@ -342,7 +342,7 @@ final class CheckCommand implements Callable<Integer> {
         requireChecker(CONSISTENCY, DataType.LIST.checker(), DataType.REGISTER.checker());
         requireChecker(ASSUME, DataType.REGISTER.checker());
         BankOptions.NAMES.forEach(option -> requireChecker(option, BankOptions.CHECKER));
-        return named;
+        return checker.equals(BankOptions.CHECKER) ? Checkers.bank(bank.rules()) : named;
     }
 
     /**

@@ -68,6 +68,7 @@ enum HistoryForm {
         return switch (value) {
             case null -> "";
             case Keyword(String name) -> name;
+            case String text -> text;
             default ->
                 json(value).matches("[-.\\w]+")
                         ? json(value)

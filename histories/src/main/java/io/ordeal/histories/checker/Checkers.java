@@ -104,11 +104,7 @@ public final class Checkers {
                     .ignoring(QUEUES.readingUnknownResultsOf("dequeue", "drain")),
             _ -> new AuditChecker("mutual-exclusion", MutexAudit::begin, "A lock has one holder at a time")
                     .ignoring(argumentsOf("release", "break")),
-            options -> new AuditChecker(
-                            "bank",
-                            () -> BankAudit.begin(options.bank()),
-                            "Transfers between accounts leave their total as it is")
-                    .ignoring(READS.andResultsOf("open", "transfer")),
+            _ -> bank(BankRules.STANDARD),
             _ -> new AuditChecker("log", LogAudit::begin, "A log keeps what was appended, each element at its offset")
                     .byKey(LogAudit::beginByKey),
             _ -> new AuditChecker("auth", PermissionAudit::new, "Users can do what they were granted, and nothing else")
@@ -143,18 +139,8 @@ public final class Checkers {
      * @param algorithm of the search, for {@code linearizable}
      * @param consistency what is expected of transactions, for {@code list-append} and {@code rw-register}
      * @param assumption about single registers, for {@code rw-register}
-     * @param bank the rules of the accounts, for {@code bank}
      */
-    public record Options(
-            Model<?> model,
-            Algorithm algorithm,
-            ConsistencyModel consistency,
-            KeyAssumption assumption,
-            BankRules bank) {
-
-        public Options(Model<?> model, Algorithm algorithm, ConsistencyModel consistency, KeyAssumption assumption) {
-            this(model, algorithm, consistency, assumption, BankRules.STANDARD);
-        }
+    public record Options(Model<?> model, Algorithm algorithm, ConsistencyModel consistency, KeyAssumption assumption) {
 
         public Options(Model<?> model, Algorithm algorithm) {
             this(model, algorithm, ConsistencyModel.STRICT_SERIALIZABLE);
@@ -168,6 +154,13 @@ public final class Checkers {
         public static Options standard() {
             return new Options(Register.withCas(NilRead.INITIAL), Algorithm.FRONTIER);
         }
+    }
+
+    /** Returns the checker {@code bank} for accounts with other rules than the standard ones. */
+    public static Checker bank(BankRules rules) {
+        return new AuditChecker(
+                        "bank", () -> BankAudit.begin(rules), "Transfers between accounts leave their total as it is")
+                .ignoring(READS.andResultsOf("open", "transfer"));
     }
 
     /** All checkers, in the order in which help texts list them. */

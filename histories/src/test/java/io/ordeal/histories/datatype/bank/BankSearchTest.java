@@ -4,9 +4,7 @@ import io.ordeal.histories.audit.BankRules;
 import io.ordeal.histories.audit.RandomClients.Done;
 import io.ordeal.histories.audit.RandomClients.SharedObject;
 import io.ordeal.histories.audit.RandomClients.Todo;
-import io.ordeal.histories.checker.Checker;
 import io.ordeal.histories.checker.Checkers;
-import io.ordeal.histories.checker.Checkers.Options;
 import io.ordeal.histories.datatype.Comparison;
 import io.ordeal.histories.datatype.ExhaustiveSearch;
 import io.ordeal.histories.op.Operation;
@@ -37,18 +35,12 @@ class BankSearchTest {
     private static final long FIRST = 3;
     private static final long TOTAL = FIRST * ACCOUNTS.size();
 
-    private static Checker checker(BankRules rules) {
-        Options usual = Options.standard();
-        return Checkers.named(
-                "bank", new Options(usual.model(), usual.algorithm(), usual.consistency(), usual.assumption(), rules));
-    }
-
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void agreesWithExhaustiveSearch(boolean knowsTotal, boolean overdrafts) {
         var rules =
                 new BankRules(Optional.of(BigDecimal.valueOf(TOTAL)).filter(_ -> knowsTotal), List.of(), overdrafts);
-        Comparison.agree(checker(rules), _ -> new Bank(false, overdrafts), operations -> {
+        Comparison.agree(Checkers.bank(rules), _ -> new Bank(false, overdrafts), operations -> {
             Set<Object> named = named(operations);
             // The state is what the last read found; the first read may find anything.
             return ExhaustiveSearch.explains(operations, Optional.<Map<?, ?>>empty(), (before, operation, _) -> {
@@ -69,7 +61,7 @@ class BankSearchTest {
     @Test
     void agreesWithExhaustiveSearchWhileAccountsAreOpened() {
         Comparison.agree(
-                checker(BankRules.STANDARD),
+                Checkers.bank(BankRules.STANDARD),
                 _ -> new Bank(true, false),
                 operations -> operations.stream()
                         .filter(read -> read.f().equals("read") && read.outcome() == Outcome.OK)
