@@ -48,7 +48,9 @@ class CorrectStoresControl {
      * of its own, since a violation ends a run. They need not meet the bug.
      */
     private static final Map<String, String> PUBLISHED = Map.of(
-            "etcd-v3 watch", "Because process \\d+ deleted a key at index (\\d+) .* compacted the store at index \\1 ");
+            // A watch that begins at a deletion misses it. The compaction at that index may be one that the history
+            // does not show.
+            "etcd-v3 watch", "(?:deleted a key at|returned nil of) index (\\d+) .* a watch from index \\1 on returns");
 
     /** Each request of these makes etcd compute a slow hash of a password, so they have runs of their own, with few clients. */
     private static final List<String> WITH_PASSWORDS = List.of("auth", "accounts");
