@@ -104,13 +104,13 @@ static void lose_range(struct victim *victim, const char *bytes, int64_t from, i
 }
 
 // Lets a page be on the disk, be lost, or be torn between two sectors, with a new beginning and an old end.
-static void lose_page(struct victim *victim, int64_t number, const char *old, bool is_lost) {
+static void lose_page(struct victim *victim, int64_t number, const char *old) {
     int64_t end = victim->end;
     char present[PAGE] = {0};
     if (pread(victim->descriptor, present, PAGE, number * PAGE) < 0) {
         fail_with(victim->name);
     }
-    uint64_t fate = is_lost || victim->loses_all ? 0 : random_below(3);
+    uint64_t fate = victim->loses_all ? 0 : random_below(3);
     int64_t kept = fate == 0 ? 0 : fate == 1 ? PAGE : (int64_t) (1 + random_below(PAGE / SECTOR - 1)) * SECTOR;
     for (int64_t at = 0; at < PAGE && number * PAGE + at < end; at += SECTOR) {
         int64_t count = least(SECTOR, end - number * PAGE - at);
@@ -140,10 +140,22 @@ static void lose_pages(struct victim *victim, uint64_t inode) {
         }
     }
     qsort(own, count, sizeof own[0], by_place);
+    int64_t done = -1;
     for (size_t i = 0; i < count; i++) {
         const struct page *page = &disk->page[own[i]];
-        if (i == 0 || disk->page[own[i - 1]].number != page->number) {
-            lose_page(victim, page->number, page->zero ? zeros : disk->bytes[own[i]], page->lost != 0);
+        if (page->lost == 0 && page->number != done) {
+            done = page->number;
+            lose_page(victim, page->number, page->zero ? zeros : disk->bytes[own[i]]);
+        }
+    }
+    // What failed syncs have lost is gone for certain. The oldest content comes last.
+    for (size_t i = count; i-- > 0;) {
+        const struct page *page = &disk->page[own[i]];
+        int64_t from = page->number * PAGE + page->from;
+        int64_t bytes = least(page->number * PAGE + page->to, victim->end) - from;
+        if (page->lost != 0 && bytes > 0) {
+            unsynced_bytes += bytes;
+            lose_range(victim, (page->zero ? zeros : disk->bytes[own[i]]) + page->from, from, bytes);
         }
     }
 }
@@ -151,7 +163,7 @@ static void lose_pages(struct victim *victim, uint64_t inode) {
 static void lose_mapped_pages(struct victim *victim, int shadow) {
     char old[PAGE];
     for (int64_t number = 0; number * PAGE < victim->end && pread(shadow, old, PAGE, number * PAGE) > 0; number++) {
-        lose_page(victim, number, old, false);
+        lose_page(victim, number, old);
     }
 }
 

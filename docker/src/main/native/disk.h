@@ -52,7 +52,10 @@ struct page {
     uint64_t changed;  // time of that write
     uint64_t touched;  // time of the last write
     int32_t lost;      // the process whose failed sync has lost it; 0 if none has
+    int32_t from;      // the range within the page that was written; of a lost page, what has not been written again
+    int32_t to;
     uint32_t zero;     // whether all bytes are zero; `bytes` is not set then
+    uint64_t lost_at;  // time of the failed sync
 };
 
 enum kind { CREATED, RENAMED, DELETED };

@@ -128,11 +128,11 @@ static struct page *free_page(void) {
     return oldest;
 }
 
-// Records the content of a page; NULL stands for zeros.
-static void add_page(const struct file *file, int64_t number, const char *bytes, uint64_t changed) {
+// Records the content of a page before a range within it is written; NULL stands for zeros.
+static void add_page(const struct file *file, int64_t number, const char *bytes, uint64_t changed, int32_t from, int32_t to) {
     static const char zeros[PAGE];
     struct page *page = free_page();
-    *page = (struct page){0, number, changed, disk->time, 0, bytes == NULL || memcmp(bytes, zeros, PAGE) == 0};
+    *page = (struct page){0, number, changed, disk->time, 0, from, to, bytes == NULL || memcmp(bytes, zeros, PAGE) == 0, 0};
     if (!page->zero) {
         memcpy(disk->bytes[page - disk->page], bytes, PAGE);
     }
@@ -145,18 +145,45 @@ static int64_t settled(const struct file *file) {
     return file->synced > file->syncing ? file->synced : file->syncing;
 }
 
-// Saves the pages before these bytes are overwritten or truncated. Pages are written back as a whole, which also
-// restores what a failed sync has lost of them.
+// Returns an offset of a file as one within a page, or as the nearer end of that page.
+static int32_t within(int64_t number, int64_t offset) {
+    int64_t at = offset - number * PAGE;
+    return at < 0 ? 0 : at > PAGE ? PAGE : (int32_t) at;
+}
+
+// Notes that a range of a page is written again after a failed sync has lost it. One in the middle counts for all of it.
+static void write_again(struct page *page, int32_t from, int32_t to) {
+    if (to <= page->from || from >= page->to) {
+        return;
+    }
+    if (from <= page->from && to < page->to) {
+        page->from = to;
+    } else if (from > page->from && to >= page->to) {
+        page->to = from;
+    } else {
+        page->lost = 0;
+    }
+}
+
+// Saves the pages before these bytes are overwritten or truncated.
 static void save(int descriptor, struct file *file, int64_t from, int64_t to) {
     static _Alignas(PAGE) char bytes[PAGE]; // aligned for O_DIRECT
     for (int64_t number = from / PAGE; number * PAGE < to && number * PAGE < settled(file); number++) {
+        int32_t first = within(number, from);
+        int32_t end = within(number, to);
         bool is_saved = false;
         for (uint32_t i = 0; i < disk->pages; i++) {
             struct page *page = &disk->page[i];
-            if (page->inode == file->inode && page->number == number) {
-                page->lost = 0;
-                page->touched = disk->time;
-                is_saved |= page->changed > file->began;
+            if (page->inode != file->inode || page->number != number) {
+                continue;
+            }
+            page->touched = disk->time;
+            if (page->lost != 0) {
+                write_again(page, first, end);
+            } else if (page->changed > file->began) {
+                page->from = first < page->from ? first : page->from;
+                page->to = end > page->to ? end : page->to;
+                is_saved = true;
             }
         }
         if (!is_saved) {
@@ -165,7 +192,7 @@ static void save(int descriptor, struct file *file, int64_t from, int64_t to) {
                 file->tracking = UNSEEN;
                 return;
             }
-            add_page(file, number, bytes, disk->time);
+            add_page(file, number, bytes, disk->time, first, end);
         }
     }
 }
@@ -249,7 +276,7 @@ static void add_holes(const struct file *file, int64_t to) {
             is_known = page->inode == file->inode && page->number == number && page->changed == 0;
         }
         if (!is_known) {
-            add_page(file, number, NULL, 0);
+            add_page(file, number, NULL, 0, 0, within(number, to));
         }
     }
 }
@@ -275,8 +302,9 @@ static void synced(const struct sync *sync) {
     int32_t process = this_process();
     for (uint32_t i = 0; i < disk->pages; i++) {
         struct page *page = &disk->page[i];
-        bool is_written = page->lost != 0 ? !is_strict && page->lost != process
-                                          : page->changed <= sync->time && covers(sync, page->number);
+        bool was_lost = page->lost != 0 && page->lost_at < sync->time;
+        bool is_written = was_lost ? !is_strict && page->lost != process
+                                   : page->changed <= sync->time && covers(sync, page->number);
         if (page->inode == file->inode && is_written) {
             page->inode = 0;
         }
@@ -300,6 +328,7 @@ static void lost(const struct sync *sync) {
     for (uint32_t i = 0; i < disk->pages; i++) {
         struct page *page = &disk->page[i];
         if (page->inode == file->inode && covers(sync, page->number)) {
+            page->lost_at = page->lost == 0 ? sync->time : page->lost_at;
             page->lost = process;
         }
     }

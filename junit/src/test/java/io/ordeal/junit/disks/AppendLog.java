@@ -111,7 +111,7 @@ final class AppendLog extends SerialStore {
         var file = FileChannel.open(log, WRITE);
         return element -> {
             long end = file.size();
-            Step write = () -> Disk.write(file, end, Records.large(List.of(element)));
+            Step write = () -> Disk.write(file, end, Records.encode(List.of(element), 0));
             untilSuccess(write);
             untilSuccess(() -> {
                 if (writesAgain) {
