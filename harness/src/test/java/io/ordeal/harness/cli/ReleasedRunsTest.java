@@ -134,8 +134,12 @@ class ReleasedRunsTest {
         assertThat(transactions.code()).as("%s", transactions).isEqualTo(1);
         assertThat(transactions.out()).contains("list-append", "G2-item");
         var registers = ordeal("check", folder.resolve("store/etcd").toString());
-        assertThat(registers.code()).as("%s", registers).isZero();
+        // That run was vacuous, and its operations are linearizable.
+        assertThat(registers.code()).as("%s", registers).isEqualTo(3);
         assertThat(registers.out()).contains("33 operations, 26 ok");
+        assertThat(ordeal("check", folder.resolve("store/etcd").toString(), "--checker", "linearizable")
+                        .code())
+                .isZero();
     }
 
     @Test
@@ -184,7 +188,7 @@ class ReleasedRunsTest {
 
         // A simulated database, whose disk fault had no effect.
         var database = ordeal("check", folder.resolve("store/java").toString());
-        assertThat(database.code()).as("%s", database).isIn(0, 3);
+        assertThat(database.code()).as("%s", database).isEqualTo(3);
         assertThat(database.out()).contains("set-full", "unique-ids");
     }
 
