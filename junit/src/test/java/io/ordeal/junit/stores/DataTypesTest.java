@@ -2,14 +2,20 @@ package io.ordeal.junit.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ordeal.harness.verdict.Verdict;
+import io.ordeal.histories.format.HistoryReader;
+import io.ordeal.histories.format.Truncation;
+import io.ordeal.histories.op.Event.Completion;
+import io.ordeal.histories.op.Outcome;
 import io.ordeal.junit.KeyedTest;
 import io.ordeal.junit.Logs.Entry;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.junit.stores.TextClient.Flaw;
 import io.ordeal.jvm.Program;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -197,6 +203,46 @@ class DataTypesTest {
     @Test
     void correctClientsAreValid() {
         KINDS.forEach((name, kind) -> assertThat(run(kind, Flaw.NONE)).as(name).isValid());
+    }
+
+    /** The store commits what a transaction had done when one of its steps threw. */
+    @Test
+    void transactionWhoseStepThrowsMustNotBeSeen() throws IOException {
+        Run run = STORE.logs(node -> new TextClient(node, Flaw.NONE))
+                .append((store, log, element) -> {
+                    if (number(element) > Integer.MAX_VALUE / 4 && number(element) % 4 == 1) {
+                        throw new IOException("no answer");
+                    }
+                    return append(store, log, element);
+                })
+                .poll(DataTypesTest::poll)
+                .transaction((store, steps) -> {
+                    var thrown = new ArrayList<IOException>();
+                    store.transaction(LOGS, () -> {
+                        try {
+                            return steps.run();
+                        } catch (IOException e) {
+                            return thrown.add(e);
+                        }
+                    });
+                    if (!thrown.isEmpty()) {
+                        throw thrown.getFirst();
+                    }
+                })
+                .keys(1)
+                .under()
+                .rate(200)
+                .run(Duration.ofSeconds(1));
+        assertThatThrownBy(() -> assertThat(run).isValid()).hasMessageContaining("no poll can return");
+        assertThat(HistoryReader.read(run.folder().resolve("history.jsonl"), Truncation.REFUSED)
+                        .operations())
+                .filteredOn(operation -> operation
+                        .completion()
+                        .flatMap(Completion::error)
+                        .orElse("")
+                        .contains("no answer"))
+                .isNotEmpty()
+                .allMatch(operation -> operation.outcome() == Outcome.FAIL);
     }
 
     @Test

@@ -48,6 +48,7 @@ final class KafkaSteps {
     /** By process and log, the offset after the last entry that it has polled. */
     private final Map<Long, Map<Object, @Nullable Long>> positions = new LinkedHashMap<>();
 
+    private final Map<Long, Set<Object>> assigned = new LinkedHashMap<>();
     private final Set<Long> subscribed = new LinkedHashSet<>();
 
     KafkaSteps(Unjudged unjudged) {
@@ -80,12 +81,16 @@ final class KafkaSteps {
         } else if (operation.result() != null && !operation.result().equals(operation.argument())) {
             unjudged.add("the result of " + operation.f(), operation.endedAt());
         }
-        Set<Object> kept = assigns ? keptBy(operation) : Set.of();
+        Set<Object> named = assigns ? logsOf(operation) : Set.of();
+        Set<Object> kept = seeks(operation.argument()) || seeks(operation.result()) ? Set.of() : named;
         if (operation.outcome() == Outcome.FAIL || operation.f().startsWith("debug")) {
             return;
         }
         if (operation.f().equals("subscribe")) {
             subscribed.add(operation.process());
+        }
+        if (operation.f().equals("assign")) {
+            assigned.put(operation.process(), named);
         }
         positions.computeIfPresent(operation.process(), (_, own) -> {
             own.keySet().retainAll(kept);
@@ -93,13 +98,13 @@ final class KafkaSteps {
         });
     }
 
-    /** Returns the logs in which a consumer keeps its position. */
-    private static Set<Object> keptBy(Operation assign) {
-        boolean seeks = assign.argument() instanceof Map<?, ?> map && map.containsKey(SEEK);
-        Set<Object> logs = names(
-                assign.argument() instanceof Map<?, ?> map && seeks ? map.get(SEEK) : assign.argument(),
-                () -> EXPECTED_LOGS.misfit(assign));
-        return seeks || (assign.result() instanceof Map<?, ?> map && map.containsKey(SEEK)) ? Set.of() : logs;
+    private static boolean seeks(@Nullable Object value) {
+        return value instanceof Map<?, ?> map && map.containsKey(SEEK);
+    }
+
+    private static Set<Object> logsOf(Operation assign) {
+        Object logs = assign.argument() instanceof Map<?, ?> map && seeks(map) ? map.get(SEEK) : assign.argument();
+        return names(logs, () -> EXPECTED_LOGS.misfit(assign));
     }
 
     private static Set<Object> names(@Nullable Object logs, Supplier<RuntimeException> misfit) {
@@ -141,7 +146,7 @@ final class KafkaSteps {
             }
             polled(invoked.get(i), completed.get(i), misfit).forEach((key, value) -> {
                 String log = name(key, misfit);
-                List<Found> entries = LogStep.entries(value, misfit);
+                List<Found> entries = value == null ? List.of() : LogStep.entries(value, misfit);
                 if (rebalanced.contains(log)) {
                     unjudged.add("the order of a poll during a rebalance", operation.endedAt());
                     entries.forEach(entry -> steps.add(new Poll(log, null, List.of(entry))));
@@ -164,6 +169,10 @@ final class KafkaSteps {
             unjudged.add("where a consumer that has subscribed begins to poll", poll.endedAt());
             return null;
         }
+        Set<Object> logs = assigned.get(poll.process());
+        if (logs != null && !logs.contains(log)) {
+            unjudged.add("that a poll returns a log that is not assigned", poll.endedAt());
+        }
         return positions.getOrDefault(poll.process(), Map.of()).get(log);
     }
 
@@ -174,6 +183,7 @@ final class KafkaSteps {
                     .putAll(moved);
         } else if (operation.outcome() == Outcome.INFO && operation.completion().isPresent()) {
             positions.remove(operation.process());
+            assigned.remove(operation.process());
         }
     }
 

@@ -40,6 +40,9 @@ public final class LogAudit implements Audit {
 
     private final Anomalies anomalies = new Anomalies();
     private final Unjudged unjudged = new Unjudged();
+    /** Operations that mean something only in Jepsen's form. */
+    private final Unjudged controls = new Unjudged();
+
     private final LogSteps own;
     private final KafkaSteps kafka = new KafkaSteps(unjudged);
     private final Map<Object, Partition> logs = new LinkedHashMap<>();
@@ -122,6 +125,7 @@ public final class LogAudit implements Audit {
     public void ends(Operation operation) {
         if (KafkaSteps.isControl(operation.f())) {
             kafka.control(operation);
+            controls.add("the operation " + operation.f(), operation.invokedAt());
             return;
         }
         Pending open = Objects.requireNonNull(pending.remove(operation.process()));
@@ -212,7 +216,7 @@ public final class LogAudit implements Audit {
 
     @Override
     public Unjudged unjudged() {
-        return unjudged;
+        return isKafka ? unjudged : new Unjudged().addAll(unjudged).addAll(controls);
     }
 
     @Override
