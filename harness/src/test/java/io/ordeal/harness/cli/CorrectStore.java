@@ -32,6 +32,9 @@ record CorrectStore(String name, String system, String definition, int nodes) {
     private static final Path IMAGES =
             Path.of("../junit/src/test/resources").toAbsolutePath().normalize();
 
+    /** After a kill, PostgreSQL would first sync each of its files, which can outlast a run. These kills lose nothing that it has written. */
+    private static final String WITHOUT_SYNCS = "command: postgres -c fsync=off\n";
+
     private static final Map<String, Path> FOLDERS = new TreeMap<>();
 
     /** Returns etcd with each of its APIs, and a database for each set of usual statements. */
@@ -49,10 +52,11 @@ record CorrectStore(String name, String system, String definition, int nodes) {
         String text = switch (dialect) {
                     case "postgresql" ->
                         definition(
-                                "postgresql",
-                                5432,
-                                "postgresql://$host:$port/postgres?user=postgres",
-                                "org.postgresql.Driver");
+                                        "postgresql",
+                                        5432,
+                                        "postgresql://$host:$port/postgres?user=postgres",
+                                        "org.postgresql.Driver")
+                                + WITHOUT_SYNCS;
                     case "mysql" ->
                         definition(
                                 "published/mariadb",
