@@ -28,7 +28,8 @@ final class EtcdReportCheck {
     private EtcdReportCheck() {}
 
     /** Returns whether a history is such a report, and no option asks for something else. */
-    static boolean isAsked(HistoryFile history, Predicate<String> isGiven, String checker, String model) {
+    static boolean isAsked(HistoryFile history, Predicate<String> isGiven, String checker, String model)
+            throws IOException {
         return history.isEtcdReport()
                 && checker.equals(LinearizabilityChecker.NAME)
                 && (model.equals(MODEL) || !isGiven.test("--model"));

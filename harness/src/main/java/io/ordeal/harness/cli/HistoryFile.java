@@ -149,8 +149,19 @@ final class HistoryFile implements Closeable {
     }
 
     /** Returns whether this is a report of etcd's robustness tests, or a part of one. */
-    boolean isEtcdReport() {
-        return location.report().isPresent() || (reader.hasEtcdRequests() && location.isStored());
+    boolean isEtcdReport() throws IOException {
+        return reader.hasEtcdRequests()
+                ? location.isStored()
+                : location.report().isPresent() && !hasOtherEvents();
+    }
+
+    /** The folders of clients may also have logs in another form. */
+    private boolean hasOtherEvents() throws IOException {
+        try (HistoryReader again = reader.again()) {
+            return again.next().isPresent() && !again.hasEtcdRequests();
+        } catch (MalformedFileException | TruncatedFileException damaged) {
+            return false;
+        }
     }
 
     /** @throws CommandException if a file of the report is damaged */
@@ -369,7 +380,8 @@ final class HistoryFile implements Closeable {
         if (!location.isStored()) {
             throw new CommandException(why.getMessage() + "; sort them, or store them in a file");
         }
-        reopen(why.getMessage() + "; checking them sorted and numbered by time");
+        String unordered = location.report().isPresent() ? name() + ": each client has its own log" : why.getMessage();
+        reopen(unordered + "; checking them sorted and numbered by time");
         try {
             reader.byTime(
                     event -> reads.add(event, reader.hasValue()), (event, responder) -> pass(event, responder, check));

@@ -54,6 +54,17 @@ class CheckOtherToolsTest {
         assertThat(ordeal("check", reader).out()).contains("UNKNOWN", "check the folder of the report");
     }
 
+    @Test
+    void foldersOfClientsWithOtherLogsAreOneHistory() throws IOException {
+        file("client-1/operations.json", "{'client':1,'op':'write','value':1,'start':1,'end':2}");
+        file("client-2/operations.json", "{'client':2,'op':'read','value':1,'start':3,'end':4}");
+        CommandResult checked = ordeal("check", folder.toString());
+        assertThat(checked.out()).contains("linearizable   2 operations", "VALID");
+        assertThat(checked.err())
+                .startsWith(folder + ": each client has its own log")
+                .doesNotContain("operations.json");
+    }
+
     /** In the order of the file, the last read would be stale. */
     @Test
     void orderOfSessionsInAFileIsNoOrderInTime() throws IOException {

@@ -5,6 +5,7 @@ import static io.ordeal.histories.format.MalformedFileException.excerpt;
 import io.ordeal.histories.format.EventFields.InvalidFieldException;
 import io.ordeal.histories.op.Plain;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.text.Normalizer;
 import java.util.HashMap;
@@ -22,8 +23,8 @@ final class CsvCells {
     private static final Pattern DECIMAL_COMMA = Pattern.compile("[0-9]{1,18},[0-9]{1,18}");
     /** Either a fraction or thousands. */
     private static final Pattern THREE_PLACES = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
-    /** How spreadsheets save a long number, without its last digits. */
-    private static final Pattern ROUNDED = Pattern.compile("-?[0-9](?:[.,][0-9]+)?E\\+[0-9]{2,3}");
+    /** How spreadsheets save a long number, usually without its last digits. */
+    private static final Pattern SCIENTIFIC = Pattern.compile("-?[0-9](?:[.,][0-9]{1,18})?E[+-][0-9]{2}");
 
     private static final List<String> NIL = List.of("", "nil", "null");
     private static final List<String> FLAGS = List.of("ok", "success", "found", "exists", "failed", "timed_out");
@@ -42,7 +43,11 @@ final class CsvCells {
     @Nullable
     Object value(String column, String cell) throws InvalidFieldException {
         String word = cell.toLowerCase(Locale.ROOT);
-        if (ROUNDED.matcher(cell).matches()) {
+        if (SCIENTIFIC.matcher(cell).matches()) {
+            var number = new BigDecimal(cell.replace(',', '.'));
+            if (number.scale() >= 0) {
+                return plain(number.toPlainString());
+            }
             throw new InvalidFieldException(
                     "%s is %s, which a spreadsheet has rounded; save it with all its digits, as text"
                             .formatted(excerpt(column), cell));

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows of a CSV file as entries, with quotation marks as in RFC 4180. Empty rows and repeated headers are skipped. {@link CsvCells} says what
+ * Reads the rows of a CSV file as entries, with quotation marks as in RFC 4180. Empty rows, repeated headers and the fence after a quoted file are skipped. {@link CsvCells} says what
  * a cell means.
  */
 final class CsvReader implements EntryReader {
@@ -40,7 +40,8 @@ final class CsvReader implements EntryReader {
             List<String> row = row();
             boolean isLast = in.peek() == Source.END;
             skipEndOfLine();
-            if (!row.stream().allMatch(String::isEmpty) && !isHeader(row)) {
+            boolean isFence = row.size() == 1 && row.getFirst().startsWith("```");
+            if (!row.stream().allMatch(String::isEmpty) && !isHeader(row) && !isFence) {
                 requireAllCells(row, isLast);
                 pass(row, fields);
                 return true;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class DbcopSessions {
 
     private static final Pattern SESSIONS = Pattern.compile(
-            "(?:\\A\\s*+|\"data\"\\s*+:\\s*+)\\[\\s*+(?:\\[\\s*+]\\s*+,\\s*+){0,99}+\\[\\s*+\\{\\s*+\"(?:events|committed|success)\"");
+            "(?:\\A(?:\\s*+[/#`].*+){0,99}+\\s*+|\"data\"\\s*+:\\s*+)\\[\\s*+(?:\\[\\s*+]\\s*+,\\s*+){0,99}+\\[\\s*+\\{\\s*+\"(?:events|committed|success)\"");
 
     private static final Set<String> EARLY_STEP = Set.of("write", "variable", "value", "success");
 

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdRequests {
 
+    private static final List<String> TYPES = List.of("range", "txn", "leaseRevoke", "compact", "defragment");
+
     /** Keys by the lease that a client gave them. */
     private final Map<Object, Set<String>> leased = new HashMap<>();
 
@@ -30,9 +32,10 @@ final class EtcdRequests {
     /** Returns whether an input is such a request. */
     static boolean isOne(@Nullable Object input) {
         return input instanceof Map<?, ?> map
-                && map.get("Type") instanceof String
-                && map.containsKey("Txn")
-                && map.containsKey("LeaseGrant");
+                && map.get("Type") instanceof String type
+                && (map.containsKey("LeaseGrant")
+                        || (TYPES.contains(type)
+                                && map.containsKey(Character.toUpperCase(type.charAt(0)) + type.substring(1))));
     }
 
     /** Returns the operations of a request. Reads of the past or without values, and what did nothing for certain, are none. */

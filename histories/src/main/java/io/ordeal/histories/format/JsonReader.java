@@ -70,25 +70,32 @@ final class JsonReader implements EntryReader {
     /** Reads a text that is one value. */
     @Nullable
     Object document() throws IOException {
+        skipComments();
         in.hold();
         Object value = value();
-        if (skipBlanks() != Source.END) {
+        if (skipComments() != Source.END) {
             throw unexpected("the end of the file");
         }
         return value;
     }
 
-    /**
-     * Skips white space, comments, the brackets and commas of arrays, and the fences around a quoted file. Returns the next
-     * byte without taking it.
-     */
+    /** Skips white space, comments and the fences around a quoted file. Returns the next byte without taking it. */
+    private int skipComments() throws IOException {
+        while (true) {
+            int next = in.skipAll(WHITESPACE);
+            if (next != '#' && next != '`' && (next != '/' || in.peekSecond() != '/')) {
+                return next;
+            }
+            in.skipLine();
+        }
+    }
+
+    /** Skips the same, and the brackets and commas of arrays. Returns the next byte without taking it. */
     private int skipToEntry() throws IOException {
         boolean comma = false;
         while (true) {
-            int next = in.skipAll(WHITESPACE);
-            if (next == '#' || next == '`' || (next == '/' && in.peekSecond() == '/')) {
-                in.skipLine();
-            } else if (next == ',' || next == (inArray ? ']' : '[')) {
+            int next = skipComments();
+            if (next == ',' || next == (inArray ? ']' : '[')) {
                 in.skip();
                 comma = next == ',';
                 inArray = comma ? inArray : next == '[';

@@ -47,6 +47,7 @@ class OtherToolsTest {
             strings = {
                 "client,op,key,value,start,end,ok\n7,write,a,'x,y',10,20,true\n3,read,a,,30,40,true",
                 "\ufeffsep=;\r\nClient;Op;Key;Value;Start;End;OK;\r\n7;write;a;x,y;10;20;TRUE;\r\n;;;;;;;\r\n3;read;a;;30;40;TRUE;\r\n",
+                "```csv\nclient,op,key,value,start,end\n7E+00,write,a,'x,y',1.0E+01,20\n3,read,a,,30,40\n```\n",
                 "A title\n\nclient\top\tkey\tvalue\tstart\tend\tok\r7\twrite\ta\tx,y\t10\t20\t1\r3\tread\ta\tnil\t30\t40\tyes\r",
                 "'client', 'op','key','value','start','end'\n'c7', 'write' ,'a','x,y','10','20'\n'c3',read, a ,'',30,40\n",
                 "{'client':'7','op':'write','key':'a','value':'x,y','start':10,'end':20}\n"
@@ -82,6 +83,7 @@ class OtherToolsTest {
                   [{'events':[{'Write':{'variable':4,'version':9}}],'committed':false},
                    {'events':[{'Read':{'variable':4,'version':8}}],'committed':true}]]}""",
                 """
+                // an early release
                 [[{'events':[{'write':false,'variable':4,'value':0,'success':true},
                              {'write':true,'variable':4,'value':8,'success':true}],'success':true}],
                  [{'events':[{'write':true,'variable':4,'value':9,'success':false}],'success':false},
