@@ -304,7 +304,7 @@ final class HistoryFile implements Closeable {
             return readByTime(begin.get(), unordered);
         } catch (MisfitException misfit) {
             throw new CommandException(name() + ":" + lineOf(misfit) + ": " + misfit.getMessage()
-                    + (check instanceof FileCheck || last == null ? "" : CheckerHint.of(last)));
+                    + (check instanceof FileCheck || last == null ? "" : CheckerHint.of(last, misfit)));
         } catch (TruncatedFileException e) {
             throw refused(e);
         } catch (MalformedFileException e) {

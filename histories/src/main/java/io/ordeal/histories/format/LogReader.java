@@ -18,6 +18,10 @@ final class LogReader implements EntryReader {
     private static final Pattern OPERATION = Pattern.compile(
             "^(?:.*?\\s)??(-?[0-9]{1,18}|:?nemesis)\\s+:(invoke|ok|fail|info)\\s+(?=\\S)", Pattern.MULTILINE);
 
+    /** A line that has the shape of an operation, whatever its type. */
+    private static final Pattern OTHER_TYPE =
+            Pattern.compile("(?:^|jepsen\\.util\\s+(?:-\\s+)?)-?[0-9]{1,18}\\s+(:\\S+)\\s+:\\S");
+
     private static final String NEMESIS = "nemesis";
     private static final String END_OF_TEST = "Run complete";
 
@@ -56,6 +60,10 @@ final class LogReader implements EntryReader {
             if (found) {
                 operation(operation, line, fields);
                 return true;
+            }
+            Matcher other = OTHER_TYPE.matcher(line);
+            if (other.find()) {
+                throw in.malformed(0, "expected type to be invoke, ok, fail or info, not " + other.group(1));
             }
             if (hasOperations && line.contains(END_OF_TEST)) {
                 endOfTest = in.line();

@@ -47,6 +47,8 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
     static final List<String> READS = List.of("read", "get");
     /** Operations that are told nothing, and answer with a value. */
     private static final List<String> ASKING = List.of("read", "get", "dequeue", "pop", "generate");
+    /** Operations that may have an argument and an answer, such as a fencing token. */
+    private static final List<String> ANSWERING = List.of(EventFields.TRANSACTION, "acquire");
     /** Operations that do nothing if they answer {@code false}. */
     private static final List<String> CONDITIONAL = List.of("cas", "acquire");
 
@@ -184,7 +186,7 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
         String plain = f.toLowerCase(Locale.ROOT);
         boolean asks = ASKING.contains(plain);
         Object argument = asks ? null : first(ARGUMENT);
-        boolean answers = asks || (plain.equals(EventFields.TRANSACTION) && first(RESULT) != null);
+        boolean answers = asks || (ANSWERING.contains(plain) && first(RESULT) != null);
         Object result = !answers ? argument : foundNothing() ? null : first(RESULT);
         long start = time(BEGIN);
         if (start == Event.UNTIMED) {
@@ -193,7 +195,7 @@ final class WholeOperation implements BiConsumer<@Nullable Object, @Nullable Obj
         long end = time(END);
         Outcome outcome = outcome(plain, end);
         long process = process(client, start, outcome == Outcome.INFO ? Long.MAX_VALUE : end);
-        countUnread(plain, argument, result);
+        countUnread(plain, argument, outcome == Outcome.INFO ? argument : result);
         var begin = new Invocation(index, start, process, plain, keyed(key, argument));
         return outcome == Outcome.INFO
                 ? List.of(begin)
