@@ -24,7 +24,7 @@ final class CheckerHint {
     }
 
     /** Returns the end of a message about an operation; empty if it does not tell what the history is about. */
-    static String of(Event event) {
+    private static String of(Event event) {
         if (event.f().equals("txn") && LOG_STEP.matcher(Edn.text(event.value())).find()) {
             return "; " + FOR_LOGS;
         }
