@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * SQL statements for operations, each of which is a transaction if the database has them.
@@ -55,7 +56,7 @@ public record Database(
         var statements = new TreeMap<String, List<Template>>();
         add(fields, statements);
         List<String> own = List.copyOf(statements.keySet());
-        usualStatements(url.text()).ifPresent(usual -> add(usual, statements));
+        dialect(url.text()).ifPresent(dialect -> addUsual(dialect, statements));
         return new Database(
                 Template.parse(url, ofNode),
                 drivers.texts(),
@@ -94,12 +95,32 @@ public record Database(
         return DIALECTS.values().stream().distinct().toList();
     }
 
-    /** Returns the statements that a database has if the file does not say otherwise. */
-    private static Optional<YamlFields> usualStatements(String url) {
+    /** Adds the statements that a database has if the file does not say otherwise. */
+    private static void addUsual(String dialect, SortedMap<String, List<Template>> statements) {
+        var forOwnTables = new TreeMap<String, List<Template>>();
+        add(resource(dialect + "-own-tables.yaml"), forOwnTables);
+        List<String> own = List.copyOf(statements.keySet());
+        for (StoreOperation operation : StoreOperation.ALL) {
+            String setup = setup(operation.data());
+            if (own.contains(setup) && !own.contains(operation.field())) {
+                Optional.ofNullable(forOwnTables.remove(setup))
+                        .ifPresent(more -> statements.merge(
+                                setup,
+                                more,
+                                (first, then) -> Stream.concat(first.stream(), then.stream())
+                                        .toList()));
+                Optional.ofNullable(forOwnTables.get(operation.field()))
+                        .ifPresent(usual -> statements.put(operation.field(), usual));
+            }
+        }
+        add(resource(dialect + ".yaml"), statements);
+    }
+
+    private static Optional<String> dialect(String url) {
         return DIALECTS.entrySet().stream()
                 .filter(dialect -> url.startsWith(dialect.getKey()))
                 .findFirst()
-                .map(dialect -> resource(dialect.getValue() + ".yaml"));
+                .map(Map.Entry::getValue);
     }
 
     private static YamlFields resource(String file) {

@@ -4,10 +4,12 @@ import static io.ordeal.harness.cli.CommandResult.ordeal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.definition.ClientProgram;
+import io.ordeal.harness.definition.Database;
 import io.ordeal.harness.definition.EtcdApi;
 import io.ordeal.harness.definition.NodeImage;
 import io.ordeal.harness.definition.Requests;
 import io.ordeal.harness.definition.StoreDefinition;
+import io.ordeal.harness.definition.StoreOperation;
 import io.ordeal.harness.definition.Template;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.Workloads;
@@ -82,6 +84,28 @@ class ReleasedStoreFilesTest {
                 .extracting(Template::text)
                 .containsExactly("python3", "client.py", "$host", "$port", "$node", "$number");
         assertThat(client.swaps()).isTrue();
+    }
+
+    /** The usual statements may use only the columns that the usual table had then, and have to create what else they need. */
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mariadb"})
+    void fileMayCreateTheUsualTableOfQueuesItself(String database) {
+        var store = (Database) StoreDefinition.parse("""
+                        image: database:1
+                        port: 5432
+                        jdbc: jdbc:%s://$host:$port/test
+                        driver: driver.jar
+                        queue:
+                          setup: CREATE TABLE ordeal_queue (id serial, name text, element bigint, taken boolean DEFAULT false)
+                        """.formatted(database)).access();
+        for (StoreOperation operation : StoreOperation.of("queue")) {
+            assertThat(store.of(operation)).extracting(Template::text).noneMatch(text -> text.contains("position"));
+            assertThat(store.setup(operation))
+                    .extracting(Template::text)
+                    .last()
+                    .asString()
+                    .contains("ordeal_queues");
+        }
     }
 
     @Test
