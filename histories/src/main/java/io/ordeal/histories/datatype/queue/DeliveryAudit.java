@@ -10,6 +10,7 @@ import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Unjudged;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -175,20 +176,17 @@ public final class DeliveryAudit implements Audit {
     /** An enqueue that was pending during a delivery may have failed since. */
     private void checkWithoutFailed(QueuedElement element, Operation failed) {
         element.dequeueWithoutEnqueue(1)
+                .or(element::namedWithoutEnqueue)
                 .ifPresentOrElse(
-                        delivery -> addRefused(element.value, failed, delivery),
+                        delivery -> QueueSentences.addRefused(anomalies, element.value, failed, delivery),
                         () -> element.dequeueWithoutEnqueue(Integer.MAX_VALUE)
                                 .filter(_ -> once && !anomalies.found())
                                 .ifPresent(delivery -> QueueSentences.addSurplus(anomalies, element, delivery)));
     }
 
-    private void addRefused(Object value, Operation failed, Operation delivery) {
-        anomalies.add(
-                "delivery of a failed enqueue",
-                "Because %s, no process can get it.".formatted(Phrases.failed(failed, "enqueue of " + Edn.text(value))),
-                delivery,
-                "dequeued it",
-                failed);
+    @Override
+    public Unjudged unjudged() {
+        return elements.unjudged();
     }
 
     private void addLost(Operation enqueue, Operation found) {

@@ -154,6 +154,13 @@ public class FifoAudit implements Audit {
     /** Returns the finding if the search finds no order of the elements. */
     private Optional<Finding> searched(FifoQueueEvidence evidence) {
         var found = new Anomalies();
+        for (QueuedElement element : elements.all()) {
+            Operation failed = element.failed;
+            if (failed != null) {
+                element.namedWithoutEnqueue()
+                        .ifPresent(removal -> QueueSentences.addRefused(found, element.value, failed, removal));
+            }
+        }
         elements.all().stream()
                 .filter(element -> element.attempts > 1)
                 .forEach(element -> element.dequeueWithoutEnqueue(Integer.MAX_VALUE)
@@ -170,7 +177,7 @@ public class FifoAudit implements Audit {
 
     @Override
     public Unjudged unjudged() {
-        var unjudged = new Unjudged();
+        var unjudged = new Unjudged().addAll(elements.unjudged());
         elements.all().stream()
                 .filter(element -> element.attempts > 1)
                 .forEach(element ->

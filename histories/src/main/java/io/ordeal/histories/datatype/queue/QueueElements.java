@@ -1,5 +1,6 @@
 package io.ordeal.histories.datatype.queue;
 
+import io.ordeal.histories.audit.Span;
 import io.ordeal.histories.audit.Values;
 import io.ordeal.histories.format.Edn;
 import io.ordeal.histories.model.MisfitException;
@@ -8,6 +9,8 @@ import io.ordeal.histories.op.Keyword;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Plain;
+import io.ordeal.histories.op.Unjudged;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +23,7 @@ final class QueueElements {
     private static final List<String> EMPTY = List.of("empty", "exhausted");
 
     private final Map<Object, QueuedElement> elements = new LinkedHashMap<>();
+    private final Unjudged unjudged = new Unjudged();
 
     QueuedElement get(Object value) {
         return elements.computeIfAbsent(value, QueuedElement::new);
@@ -48,15 +52,43 @@ final class QueueElements {
                         ? List.of()
                         : isDrain ? Values.elements(removal.completion().orElseThrow()) : List.of(result);
         values.forEach(value -> requireElement(removal, value, elements::containsKey));
-        return values.stream().map(this::get).toList();
+        return removal.outcome() == Outcome.INFO
+                ? enqueuedAmong(values, removal)
+                : values.stream().map(this::get).toList();
     }
 
-    /** Refuses a word with which a client may mean that the queue is empty, since it would look like an element that the queue made up. */
+    /** A value that nothing has enqueued may be an error or a placeholder, so it does not say what an operation of unknown outcome removed. */
+    private List<QueuedElement> enqueuedAmong(Collection<?> values, Operation removal) {
+        var named = new ArrayList<QueuedElement>();
+        for (Object value : values) {
+            QueuedElement element = elements.get(value);
+            if (element != null && element.begun != Span.NEVER) {
+                named.add(element);
+            } else if (!(removal.result() instanceof Keyword)) {
+                unjudged.add("a result of unknown outcome that nothing enqueued", removal.endedAt());
+            }
+        }
+        return named;
+    }
+
+    Unjudged unjudged() {
+        return unjudged;
+    }
+
+    /** Refuses a batch of elements, and a word for an empty queue, since they would look like an element that the queue made up. */
     static void requireElement(Operation removal, Object value, Predicate<Object> isKnown) {
         Object name = value instanceof Keyword(String word) ? word : value;
         if (removal.outcome() == Outcome.OK && EMPTY.contains(name) && !isKnown.test(value)) {
             throw new MisfitException(
                     "event %s: process %s's %s returned %s, which nothing enqueued; if that means an empty queue, write nil"
+                            .formatted(removal.endedAt(), removal.process(), removal.f(), Edn.text(value)));
+        }
+        if (removal.outcome() == Outcome.OK
+                && value instanceof Collection<?> batch
+                && !isKnown.test(value)
+                && batch.stream().allMatch(isKnown)) {
+            throw new MisfitException(
+                    "event %s: process %s's %s returned %s, which looks like a batch; write one dequeue for each element, and nil for an empty queue"
                             .formatted(removal.endedAt(), removal.process(), removal.f(), Edn.text(value)));
         }
     }

@@ -60,6 +60,16 @@ public final class QueueSentences {
                 enqueues.toArray(Operation[]::new));
     }
 
+    /** Adds that a client got the element of an enqueue that failed. */
+    static void addRefused(Anomalies anomalies, Object value, Operation failed, Operation delivery) {
+        anomalies.add(
+                "delivery of a failed enqueue",
+                "Because %s, no process can get it.".formatted(Phrases.failed(failed, "enqueue of " + Edn.text(value))),
+                delivery,
+                "dequeued it",
+                failed);
+    }
+
     /** Adds that no order of the elements fits the times of some operations. A conflict of a drain with itself stands for the order of its elements. */
     static void addConflicts(Anomalies anomalies, List<Conflict> conflicts) {
         List<Operation> all = conflicts.stream()

@@ -103,6 +103,11 @@ final class QueuedElement {
         return Optional.empty();
     }
 
+    /** Returns a removal of unknown outcome that names it although all its enqueues failed. Call it after all operations have ended. */
+    Optional<Operation> namedWithoutEnqueue() {
+        return attempts == 0 && dequeues == 0 ? removals().stream().findFirst() : Optional.empty();
+    }
+
     /** A dequeue of it ends, which has not failed. */
     void dequeueEnds(Operation operation) {
         add(operation);

@@ -15,6 +15,7 @@ final class PlainQueue {
 
     private final String checker;
     private final List<Operation> operations;
+    private final List<Operation> all;
     private final Set<State> visited = new HashSet<>();
 
     /**
@@ -24,17 +25,34 @@ final class PlainQueue {
      */
     private record State(List<Integer> done, List<Object> queue, List<Object> due, Set<Object> known) {}
 
-    private PlainQueue(String checker, List<Operation> operations) {
+    private PlainQueue(String checker, List<Operation> all) {
         this.checker = checker;
-        this.operations = operations;
+        this.all = all;
+        this.operations = all.stream()
+                .filter(operation -> operation.outcome() != Outcome.FAIL)
+                .toList();
     }
 
     static boolean explains(String checker, List<Operation> all) {
-        List<Operation> operations = all.stream()
-                .filter(operation -> operation.outcome() != Outcome.FAIL)
-                .toList();
-        return new PlainQueue(checker, operations)
-                .search(new State(Collections.nCopies(operations.size(), 0), List.of(), List.of(), Set.of()));
+        var plain = new PlainQueue(checker, all);
+        return (checker.equals("queue") || plain.operations.stream().noneMatch(plain::namesRefusedElement))
+                && plain.search(
+                        new State(Collections.nCopies(plain.operations.size(), 0), List.of(), List.of(), Set.of()));
+    }
+
+    /** A client got the element, whether or not the queue removed it. */
+    private boolean namesRefusedElement(Operation removal) {
+        return removal.f().equals("dequeue")
+                && namesElement(removal)
+                && operations.stream().noneMatch(it -> enqueues(it, removal.result()));
+    }
+
+    private boolean namesElement(Operation dequeue) {
+        return all.stream().anyMatch(it -> enqueues(it, dequeue.result()) && it.invokedAt() < dequeue.endedAt());
+    }
+
+    private static boolean enqueues(Operation operation, @Nullable Object element) {
+        return operation.f().equals("enqueue") && Objects.equals(operation.argument(), element);
     }
 
     private boolean search(State state) {
@@ -69,7 +87,10 @@ final class PlainQueue {
         return switch (operation.f()) {
             case "enqueue" -> enqueue(over, Objects.requireNonNull(operation.argument()));
             case "read" -> state.queue().equals(operation.result()) ? List.of(over) : List.of();
-            case "dequeue" -> isOk || operation.result() != null ? take(over, operation.result()) : takeAny(over);
+            case "dequeue" ->
+                isOk || (checker.equals("queue") ? operation.result() != null : namesElement(operation))
+                        ? take(over, operation.result())
+                        : takeAny(over);
             default ->
                 !(operation.result() instanceof List<?> drained)
                         ? takeAny(state)
