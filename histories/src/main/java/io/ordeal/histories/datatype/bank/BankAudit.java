@@ -148,7 +148,7 @@ public final class BankAudit implements Audit {
         }
         List<BigDecimal> amounts = opened.seenBy(balances);
         BigDecimal expected = Numbers.normal(amounts.stream().reduce(BigDecimal.ZERO, BigDecimal::add));
-        if (balances.total().compareTo(expected) != 0) {
+        if (balances.total().compareTo(expected) != 0 && !opened.mayHold(balances)) {
             anomalies.add(
                     WRONG_TOTAL,
                     "%s %s %s together, and transfers only move money, so every read must find that."

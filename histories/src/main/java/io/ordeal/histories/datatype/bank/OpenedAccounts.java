@@ -9,9 +9,13 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The money that the operations {@code open} put into a bank. An open that is repeated adds nothing. */
 final class OpenedAccounts {
+
+    private static final int MOST_SUMS = 1024;
 
     private final Map<String, Opening> accounts = new LinkedHashMap<>();
 
@@ -50,6 +54,36 @@ final class OpenedAccounts {
 
     BigDecimal total() {
         return Numbers.normal(accounts.values().stream().map(Opening::amount).reduce(BigDecimal.ZERO, BigDecimal::add));
+    }
+
+    /**
+     * Returns whether some outcome of the uncertain opens gives the total of a read. An empty account does not tell the outcome: it may not be open yet, or
+     * transfers may have emptied it. If there are too many sums, any total is accepted that lies between the least and the greatest.
+     */
+    boolean mayHold(Balances balances) {
+        Operation read = balances.read();
+        BigDecimal rest = balances.total();
+        Set<BigDecimal> sums = new TreeSet<>(List.of(BigDecimal.ZERO));
+        BigDecimal least = BigDecimal.ZERO;
+        BigDecimal most = BigDecimal.ZERO;
+        for (Map.Entry<String, Opening> account : accounts.entrySet()) {
+            Opening opening = account.getValue();
+            BigDecimal amount = opening.amount();
+            if (opening.begun() >= read.endedAt()) {
+                continue;
+            }
+            if (opening.done() < read.invokedAt()
+                    || balances.in(account.getKey()).signum() != 0) {
+                rest = rest.subtract(amount);
+                continue;
+            }
+            least = least.add(amount.min(BigDecimal.ZERO));
+            most = most.add(amount.max(BigDecimal.ZERO));
+            if (sums.size() <= MOST_SUMS) {
+                sums.addAll(sums.stream().map(sum -> sum.add(amount)).toList());
+            }
+        }
+        return sums.size() > MOST_SUMS ? least.compareTo(rest) <= 0 && rest.compareTo(most) <= 0 : sums.contains(rest);
     }
 
     /** Returns the first balances of the accounts that were open for a read. If an open may or may not have taken effect, the read tells which. */

@@ -76,8 +76,7 @@ class BankSearchTest {
                                                     .filter(it -> it.f().equals("open"))
                                                     .toList())
                                             .containsAll(found.keySet())
-                                    && sum(found)
-                                            == FIRST * openFor(read, operations).size();
+                                    && hasPossibleTotal(read, operations);
                         }));
     }
 
@@ -91,24 +90,30 @@ class BankSearchTest {
                                 && others(other, named).equals(others(found, named))));
     }
 
-    /** Returns the accounts that a read shows and that can have been open, and those that it lacks although they cannot have been closed. */
-    private static List<String> openFor(Operation read, List<Operation> operations) {
-        return ACCOUNTS.stream()
-                .filter(account -> {
-                    boolean isShown = ((Map<?, ?>) read.result()).containsKey(account);
-                    List<Operation> own = operations.stream()
-                            .filter(it ->
-                                    it.equals(read) || List.of(account, FIRST).equals(it.argument()))
-                            .toList();
-                    return isShown
-                            == ExhaustiveSearch.explains(
-                                    own,
-                                    false,
-                                    (open, operation, _) -> !operation.equals(read)
-                                            ? List.of(true)
-                                            : open == isShown ? List.of(open) : List.of());
-                })
+    /** An account counts if it cannot have been closed, or has money and can have been open. An empty one that can have been open may count. */
+    private static boolean hasPossibleTotal(Operation read, List<Operation> operations) {
+        var found = (Map<?, ?>) read.result();
+        long least = 0;
+        long most = 0;
+        for (String account : ACCOUNTS) {
+            if (canBe(true, account, read, operations)) {
+                boolean hasMoney = found.get(account) instanceof Long balance && balance != 0;
+                least += hasMoney || !canBe(false, account, read, operations) ? FIRST : 0;
+                most += FIRST;
+            }
+        }
+        return sum(found) % FIRST == 0 && least <= sum(found) && sum(found) <= most;
+    }
+
+    private static boolean canBe(boolean isOpen, String account, Operation read, List<Operation> operations) {
+        List<Operation> own = operations.stream()
+                .filter(it -> it.equals(read) || List.of(account, FIRST).equals(it.argument()))
                 .toList();
+        return ExhaustiveSearch.explains(
+                own,
+                false,
+                (open, operation, _) ->
+                        !operation.equals(read) ? List.of(true) : open == isOpen ? List.of(open) : List.of());
     }
 
     private static Set<Object> named(List<Operation> operations) {
