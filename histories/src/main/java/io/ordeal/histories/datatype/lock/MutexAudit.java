@@ -41,6 +41,7 @@ public final class MutexAudit implements Audit {
     private final Anomalies anomalies = new Anomalies();
     private final Unjudged unjudged = new Unjudged();
     private final Holds holds = new Holds(anomalies);
+    private final LockNames names = new LockNames();
     private final Map<Long, Client> clients = new LinkedHashMap<>();
     private final Map<BigDecimal, Hold> byToken = new LinkedHashMap<>();
     private final Greatest<Token> granted = new Greatest<>(Token.ORDER);
@@ -130,6 +131,9 @@ public final class MutexAudit implements Audit {
 
     private void released(Client client, Operation release) {
         if (!LockAnswer.succeeded(release)) {
+            if (release.outcome() != Outcome.INFO && client.depth > 0) {
+                unjudged.add("whether a holder keeps the lock after a failed release", release.endedAt());
+            }
             return;
         }
         anomalies.count("release");
@@ -170,6 +174,7 @@ public final class MutexAudit implements Audit {
         }
         if (argument != null) {
             unjudged.add("the argument of acquire", acquire.invokedAt());
+            names.add(acquire, argument);
         }
         return Holds.NO_LEASE;
     }

@@ -1,6 +1,7 @@
 package io.ordeal.histories.datatype.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ordeal.histories.audit.Auditing;
 import io.ordeal.histories.audit.Finding;
@@ -41,5 +42,29 @@ class MutexAuditTest {
     void leaseMayEndEarlyByAWrongClock() {
         history.nemesis("bump-clock", Map.of("n1", 20_000L));
         assertThat(finding()).isInstanceOf(Finding.Valid.class);
+    }
+
+    @Test
+    void holdAfterAFailedReleaseIsNamedAsNotJudged() {
+        history.does(1, "acquire", null, null).invoke(1, "release").fail(1, "release", null);
+        var auditing = new Auditing(MutexAudit.begin());
+        Script.finding(auditing, history.events());
+        assertThat(auditing.unjudged().text()).contains("whether a holder keeps the lock after a failed release");
+    }
+
+    @Test
+    void namesOfSeveralLocksAreRefused() {
+        history.does(1, "acquire", "a", null).does(2, "acquire", "b", null);
+        history.does(1, "release", "a", null).does(2, "release", "b", null).does(2, "acquire", "a", null);
+        assertThatThrownBy(() -> Script.finding(new Auditing(MutexAudit.begin()), history.events()))
+                .hasMessageContaining("the field key");
+    }
+
+    @Test
+    void namesOfOwnersAndRequestsAreNotNamesOfLocks() {
+        history.does(1, "acquire", "x", null).does(1, "release", null, null).does(1, "acquire", "y", null);
+        history.does(2, "acquire", "z", null).does(1, "release", null, null);
+        assertThat(Script.finding(new Auditing(MutexAudit.begin()), history.events()))
+                .isInstanceOf(Finding.Invalid.class);
     }
 }
