@@ -20,7 +20,11 @@ final class CheckerHint {
     /** Returns the end of a message about an operation that does not fit. It is empty if the checker knows the operation, and only needs another value or a time. */
     static String of(Event event, MisfitException misfit) {
         String problem = String.valueOf(misfit.getMessage());
-        return problem.contains("; expected ") || problem.contains("; the checker ") ? "" : of(event);
+        return problem.contains("; expected ")
+                        || problem.contains(", as in the operations before")
+                        || problem.contains("; the checker ")
+                ? ""
+                : of(event);
     }
 
     /** Returns the end of a message about an operation; empty if it does not tell what the history is about. */

@@ -262,7 +262,8 @@ final class ReportReader {
             throw entry.bad("Request", "in each watch");
         }
         ReportFields request = entry.object("Request");
-        request.skip("WithProgressNotify", "WithPrevKV");
+        request.skip("WithProgressNotify");
+        boolean wantsPrevious = request.flag("WithPrevKV");
         var target = new Target(place, key(request, "Key"), request.flag("WithPrefix"), request.number("Revision"));
         var responses = new ArrayList<Response>();
         for (ReportFields response : entry.objects("Responses")) {
@@ -282,6 +283,11 @@ final class ReportReader {
                 unjudged.add("the revision in the header of a watch's events");
             }
         }
+        // A compaction may have removed the value, also one that the report does not have.
+        responses.stream()
+                .flatMap(response -> response.events().stream())
+                .filter(event -> wantsPrevious && tellsCreations && !event.creates() && event.previous() == null)
+                .forEach(_ -> unjudged.add("that an event lacks its previous value"));
         watches.add(new ReportWatch(target, responses));
         entry.unread(this::unread);
     }

@@ -192,6 +192,11 @@ record Conventions(
         return !keyField.isEmpty();
     }
 
+    /** Returns whether a field of this name may have the key. */
+    static boolean isKeyField(String name) {
+        return OTHER_KEY.matcher(name).matches();
+    }
+
     /** Returns a time in nanoseconds, or {@link Event#UNTIMED} for a negative one. */
     long nanos(double time) {
         long whole = (long) time;

@@ -62,6 +62,10 @@ final class CsvCells {
         if (word.equals("true") || word.equals("false")) {
             return word.equals("true");
         }
+        if (Conventions.isKeyField(column) && FRACTION.matcher(cell).matches() && !cell.endsWith(".0")) {
+            // 1.1 and 1.10 are two keys, but 2.0 is how some tools save the key 2.
+            return cell;
+        }
         return plain(isTime.getOrDefault(column, false) ? time(column, cell) : cell);
     }
 

@@ -163,4 +163,16 @@ class EtcdReportTest {
         requests.setLength(requests.length() - 9);
         assertThatThrownBy(this::read).isInstanceOf(TruncatedFileException.class);
     }
+
+    @Test
+    void missingPreviousValueIsNamedAsNotJudged() throws IOException {
+        put("a", "x", 2);
+        put("a", "y", 3);
+        write(EtcdReport.WATCHES, """
+                {'Request':{'Key':'a','Revision':2,'WithPrevKV':true},'Responses':[{'Events':[
+                {'Type':'put-operation','Key':'a','Value':{'Value':'x'},'Revision':2,'IsCreate':true},
+                {'Type':'put-operation','Key':'a','Value':{'Value':'y'},'Revision':3,'IsCreate':false}]}]}
+                """);
+        assertThat(read().unjudged().text()).isEqualTo("not judged: that an event lacks its previous value");
+    }
 }

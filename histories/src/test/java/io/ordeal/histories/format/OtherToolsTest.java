@@ -122,4 +122,14 @@ class OtherToolsTest {
             assertThat(reader.unjudged().text()).isEqualTo("not judged: the field \"output\"; the field \"shard\"");
         }
     }
+
+    @Test
+    void keysInCsvAreNotRoundedToOneNumber() throws IOException {
+        assertThat(read("client,op,key,value,start,end\n1,write,1.1,5,1,2\n1,write,1.10,5,3,4\n1,write,2.0,5,5,6\n"))
+                .isEqualTo(read("""
+                        {'client':1,'op':'write','key':'1.1','value':5,'start':1,'end':2}
+                        {'client':1,'op':'write','key':'1.10','value':5,'start':3,'end':4}
+                        {'client':1,'op':'write','key':2,'value':5,'start':5,'end':6}
+                        """));
+    }
 }

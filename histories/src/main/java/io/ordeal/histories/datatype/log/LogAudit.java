@@ -118,7 +118,7 @@ public final class LogAudit implements Audit {
                             Edn.text(invocation.value())));
         }
         isKafka = hasForm ? isKafka : fitsKafka;
-        hasForm = true;
+        hasForm |= !isEmpty;
     }
 
     @Override

@@ -175,4 +175,9 @@ class LogAuditTest {
                         .argument())
                 .isNull();
     }
+
+    @Test
+    void emptyTransactionDoesNotDecideTheForm() throws IOException {
+        assertThat(judged(does(0, "txn", "[]", "[]") + SENT + ALL_READ)).startsWith("Valid");
+    }
 }
