@@ -28,7 +28,7 @@ class MutexWorkloadTest {
         NONE(""),
         SHARES("double grant"),
         REPEATS_TOKENS("stale fencing token"),
-        ACCEPTS_FORMER_HOLDERS("write of a former holder");
+        ACCEPTS_FORMER_HOLDERS("of a former holder");
 
         private final String anomaly;
 
