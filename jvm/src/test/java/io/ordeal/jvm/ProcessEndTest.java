@@ -55,6 +55,8 @@ class ProcessEndTest {
                 case "lock" -> syncLocked(log);
                 case "interrupt" -> syncInterrupted(log);
                 case "print" -> System.out.printf("%s", new Slow());
+                case "mark" -> mark(log.resolveSibling("running"));
+                case "age" -> tellAges(log);
                 case "native" -> Linker.nativeLinker().defaultLookup().findOrThrow("fsync");
                 default -> {}
             }
@@ -71,6 +73,34 @@ class ProcessEndTest {
                 System.out.println("hook has ended");
             }));
             System.exit(3);
+        }
+
+        private static void mark(Path folder) throws Exception {
+            System.out.println(folder.toFile().mkdir() ? "first" : "marked");
+            folder.toFile().deleteOnExit();
+            Files.writeString(folder.resolve("pid"), "1").toFile().deleteOnExit();
+            try (FileChannel channel = FileChannel.open(folder)) {
+                channel.force(true);
+            }
+        }
+
+        /** Prints the age of a file in seconds: as it is found, and after each kind of change. */
+        private static void tellAges(Path log) throws Exception {
+            Path made = log.resolveSibling("made");
+            tellAge(log);
+            Thread.sleep(5000);
+            tellAge(Files.writeString(log, "x", APPEND));
+            Files.deleteIfExists(made);
+            Files.createFile(made);
+            Thread.sleep(2000);
+            tellAge(made);
+            tellAge(Files.write(made, new byte[0]));
+            Files.delete(made);
+            tellAge(Files.createLink(made, log));
+        }
+
+        private static void tellAge(Path file) {
+            System.out.print((System.currentTimeMillis() - file.toFile().lastModified()) / 1000 + " ");
         }
 
         private static void syncLocked(Path log) throws Exception {
@@ -163,6 +193,28 @@ class ProcessEndTest {
             inject(new Fault.Terminate(NODE));
             inject(new Fault.Start(NODE));
             assertThat(output()).isEqualTo("goes on\ngoes on\n");
+        }
+
+        void terminateDeletesFilesMarkedForItButKillDoesNot() throws Exception {
+            start("mark");
+            inject(new Fault.Terminate(NODE));
+            inject(new Fault.Start(NODE));
+            inject(new Fault.Kill(NODE));
+            inject(new Fault.Start(NODE));
+            assertThat(output().lines())
+                    .containsExactly("first", "goes on", "first", "goes on", "marked", "goes on");
+        }
+
+        void filesHaveTimesOfSimulatedClock() throws Exception {
+            start("age");
+            Thread.sleep(8000);
+            assertThat(output()).isEqualTo("0 0 2 0 2 goes on\n");
+            for (int i = 0; i < 5; i++) {
+                inject(new Fault.Kill(NODE));
+                assertThat(log().toFile().lastModified()).isLessThanOrEqualTo(System.currentTimeMillis());
+                inject(new Fault.Start(NODE));
+                Thread.sleep(8000);
+            }
         }
 
         void killReleasesLockOfFileThatIsBeingSynced() throws Exception {

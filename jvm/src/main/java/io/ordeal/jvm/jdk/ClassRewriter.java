@@ -59,6 +59,7 @@ public final class ClassRewriter {
             Map.entry("java/lang/Runtime.halt(I)V", PROCESS),
             Map.entry("java/lang/Runtime.addShutdownHook(Ljava/lang/Thread;)V", PROCESS),
             Map.entry("java/lang/Runtime.removeShutdownHook(Ljava/lang/Thread;)Z", PROCESS),
+            Map.entry("java/io/File.deleteOnExit()V", PROCESS),
             Map.entry(
                     "java/lang/Thread.setDefaultUncaughtExceptionHandler(Ljava/lang/Thread$UncaughtExceptionHandler;)V",
                     PROCESS),

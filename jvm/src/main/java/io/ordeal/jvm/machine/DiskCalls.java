@@ -101,6 +101,11 @@ final class DiskCalls implements Disks {
     private void created(Place place) throws IOException {
         tell("creates", place);
         disk(place).created(place.path);
+        FileTimes.created(place.path, millis());
+    }
+
+    private long millis() {
+        return simulation.running().clock().millis(simulation.now());
     }
 
     @Override
@@ -146,6 +151,7 @@ final class DiskCalls implements Disks {
                 created(place);
             } else if (emptied.isPresent()) {
                 tell("empties", place);
+                FileTimes.changed(descriptor, millis());
             }
             if (mode.writes()) {
                 written.add(place.host);
@@ -193,6 +199,7 @@ final class DiskCalls implements Disks {
         disks.beforeWrite(open.place.host);
         long from = open.file.mode().appends() ? open.file.length() : position;
         long count = open.file.write(from, length, call);
+        FileTimes.changed(descriptor, millis());
         if (count > 0 && open.file.mode().synchronous()) {
             sync(open, from, from + count);
         }
@@ -210,6 +217,7 @@ final class DiskCalls implements Disks {
             disks.beforeWrite(open.place.host);
         }
         long result = open.file.resize(length, call);
+        FileTimes.changed(descriptor, millis());
         if (open.file.mode().synchronous()) {
             sync(open, 0, 0);
         }

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import java.io.File;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.util.List;
@@ -53,6 +54,10 @@ public final class ProcessCalls {
             throw new IllegalStateException("Shutdown in progress");
         }
         return process().hooks();
+    }
+
+    public static void deleteOnExit(File file) {
+        process().deleteOnExit(file.getPath());
     }
 
     public static void setDefaultUncaughtExceptionHandler(Thread.@Nullable UncaughtExceptionHandler handler) {

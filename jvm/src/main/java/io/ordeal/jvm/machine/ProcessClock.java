@@ -3,6 +3,7 @@ package io.ordeal.jvm.machine;
 /** The clocks of a process. The monotonic one never goes back; a strobe lets the wall clock be wrong every other period. */
 public final class ProcessClock {
 
+    private static final long BEGIN_MILLIS = 1_700_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int RIGHT = 100;
 
@@ -15,6 +16,16 @@ public final class ProcessClock {
 
     long nanos(long now) {
         return atSince + (now - since) * percent / RIGHT;
+    }
+
+    /** Returns what a wall clock without a fault says. */
+    static long trueMillis(long now) {
+        return BEGIN_MILLIS + now / NANOS_PER_MILLI;
+    }
+
+    /** Returns what this wall clock says. */
+    long millis(long now) {
+        return trueMillis(now) + aheadMillis(now);
     }
 
     /** Returns by how much the wall clock is ahead. */

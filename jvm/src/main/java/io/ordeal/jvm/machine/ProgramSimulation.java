@@ -44,8 +44,6 @@ public final class ProgramSimulation implements Simulator {
     /** The kind of decision that lets a thread run. */
     static final String THREAD = "thread";
 
-    private static final long BEGIN_MILLIS = 1_700_000_000_000L;
-    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int FASTEST_SLICE = 1_000;
     private static final int SLICE_SPREAD = 20_000;
     private static final int FEW_STEPS = 200;
@@ -235,7 +233,7 @@ public final class ProgramSimulation implements Simulator {
         }
         decided(process, 2, "process", () -> "exits with " + status);
         process.exits(status);
-        if (process.hooks().isEmpty()) {
+        if (!process.hasHooks()) {
             kill(process);
             return;
         }
@@ -430,9 +428,7 @@ public final class ProgramSimulation implements Simulator {
     @Override
     public long currentTimeMillis() {
         nanoTime();
-        return BEGIN_MILLIS
-                + now / NANOS_PER_MILLI
-                + (running == null ? 0 : running.process().clock().aheadMillis(now));
+        return running == null ? ProcessClock.trueMillis(now) : running.process().clock().millis(now);
     }
 
     // Randomness

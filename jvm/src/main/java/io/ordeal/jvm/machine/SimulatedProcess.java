@@ -1,6 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.ProgramThread;
+import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,9 +11,11 @@ import java.nio.file.Path;
 import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -42,6 +45,7 @@ public final class SimulatedProcess implements Executor {
 
     private final List<Driver> drivers = new ArrayList<>();
     private final List<Thread> hooks = new ArrayList<>();
+    private final SequencedSet<String> deletedOnExit = new LinkedHashSet<>();
     private final BitSet openedPorts = new BitSet();
     private final ProcessClock clock;
 
@@ -191,7 +195,16 @@ public final class SimulatedProcess implements Executor {
         return hooks;
     }
 
-    /** Runs its shutdown hooks, and waits for them. */
+    void deleteOnExit(String path) {
+        deletedOnExit.add(path);
+    }
+
+    /** Whether {@link #runHooks} has anything to do. */
+    boolean hasHooks() {
+        return !hooks.isEmpty() || !deletedOnExit.isEmpty();
+    }
+
+    /** Runs its shutdown hooks, and waits for them. Then it deletes the files that are marked for it, last first, as the JVM does. */
     void runHooks() {
         hooks.stream().filter(hook -> hook.getState() == Thread.State.NEW).forEach(Thread::start);
         try {
@@ -200,6 +213,9 @@ public final class SimulatedProcess implements Executor {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        for (String path : List.copyOf(deletedOnExit).reversed()) {
+            var _ = new File(path).delete();
         }
     }
 

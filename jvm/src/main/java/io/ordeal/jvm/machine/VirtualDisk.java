@@ -93,6 +93,11 @@ public final class VirtualDisk {
     public void mount(String host) {
         Path attic = folder.resolve(ATTIC).resolve(host);
         unseen(disks.computeIfAbsent(host, _ -> new HostDisk(of(host), attic))::makeDurable);
+        limitTimes(host);
+    }
+
+    private void limitTimes(String host) {
+        unseen(() -> FileTimes.limit(of(host), ProcessClock.trueMillis(simulation.now())));
     }
 
     /**
@@ -154,6 +159,7 @@ public final class VirtualDisk {
     /** Lets the power of a host fail, whose process has ended. */
     public void losePower(String host, Losses losses) {
         unseen(() -> disk(host).losePower(simulation.random(), losses));
+        limitTimes(host);
     }
 
     /** Closes the files of the process that has ended on a host. */
