@@ -201,8 +201,7 @@ class ProcessEndTest {
             inject(new Fault.Start(NODE));
             inject(new Fault.Kill(NODE));
             inject(new Fault.Start(NODE));
-            assertThat(output().lines())
-                    .containsExactly("first", "goes on", "first", "goes on", "marked", "goes on");
+            assertThat(output().lines()).containsExactly("first", "goes on", "first", "goes on", "marked", "goes on");
         }
 
         void filesHaveTimesOfSimulatedClock() throws Exception {

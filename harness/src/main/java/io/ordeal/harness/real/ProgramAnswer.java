@@ -55,6 +55,23 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
         };
     }
 
+    /**
+     * Checks a line that came before its operation was sent.
+     *
+     * @throws InvalidPlanException if it is a success. Each later answer would count for the wrong operation, and blame the store
+     */
+    void refuseUnasked() {
+        try {
+            if (CertainFailures.ofProgram(json()).equals(Optional.of(Outcome.OK))) {
+                throw new InvalidPlanException(
+                        "client: the program has answered %s before it got an operation; let it answer each operation with one line"
+                                .formatted(line));
+            }
+        } catch (IOException e) {
+            // It is no answer, which leaves the outcome of the operation unknown.
+        }
+    }
+
     private JsonNode json() throws IOException {
         try {
             return JSON.readTree(line);

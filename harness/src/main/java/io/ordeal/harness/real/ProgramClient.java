@@ -98,6 +98,11 @@ public final class ProgramClient implements AutoCloseable {
         }
     }
 
+    /** Returns a line that the program has written although no operation waits for one. */
+    Optional<String> unasked() {
+        return Optional.ofNullable(lines.peek()).flatMap(line -> line);
+    }
+
     /** Sends an operation, and returns the line that answers it. */
     private String ask(Op op) throws IOException {
         boolean hasKey = !op.f().equals(ListAppend.F);
@@ -129,7 +134,9 @@ public final class ProgramClient implements AutoCloseable {
 
         @Override
         public Result perform(ProgramClient client, Op op) throws IOException {
-            return new ProgramAnswer(op, DescribedWorkloads.find(workload, op), client.ask(op)).result();
+            var operation = DescribedWorkloads.find(workload, op);
+            client.unasked().ifPresent(line -> new ProgramAnswer(op, operation, line).refuseUnasked());
+            return new ProgramAnswer(op, operation, client.ask(op)).result();
         }
 
         @Override

@@ -375,7 +375,7 @@ final class Availability {
 
     /** Names the nodes and clients that were not served, unless all were not. */
     private Unserved text(MajoritySide side, String what, Outage outage) {
-        String text = "%s failed from %s to %s (%s in a row%s), although %s had no fault and were connected since %s"
+        String text = "%s failed from %s to %s (%s in a row%s), although %s had no fault%s since %s"
                 .formatted(
                         outage.nodes.containsAll(side.members()) ? "all " + what : what + " at " + names(outage.nodes),
                         OperationTime.seconds(outage.from),
@@ -383,6 +383,7 @@ final class Availability {
                         outage.attempts,
                         outage.clients.size() == plan.concurrency() ? "" : ", by " + Recovery.names(outage.clients),
                         names(side.nodes()),
+                        side.nodes().size() == 1 ? "" : " and were connected",
                         OperationTime.seconds(side.from()));
         return new Unserved(text, outage.from, outage.until);
     }

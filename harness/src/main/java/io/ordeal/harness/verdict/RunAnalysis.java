@@ -201,6 +201,9 @@ public final class RunAnalysis {
                                 : f + " of " + part.workload().name()))
                 .collect(joining(", "));
         String figures = String.format(Locale.ROOT, "%,d of %,d operations succeeded", all.ok(), all.count()) + remarks;
+        if (all.count() == 0) {
+            return new Finding("activity", Verdict.VACUOUS, "the history has no operation" + remarks);
+        }
         if (all.ok() == 0) {
             return new Finding("activity", Verdict.VACUOUS, "the cluster never served a client: " + figures);
         }

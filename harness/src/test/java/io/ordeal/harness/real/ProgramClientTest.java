@@ -78,6 +78,21 @@ class ProgramClientTest {
     }
 
     @Test
+    @Timeout(60)
+    void secondAnswerIsNotTakenForThatOfTheNextOperation() throws Exception {
+        try (ProgramClient client = program("{\"fail\":\"taken\"}\n{\"ok\":null}")) {
+            assertThat(calls.perform(client, op("cas", List.of(5L, 6L))).outcome())
+                    .isEqualTo(Outcome.FAIL);
+            while (client.unasked().isEmpty()) {
+                Thread.sleep(1);
+            }
+            assertThatThrownBy(() -> calls.perform(client, op("read", null)))
+                    .isInstanceOf(InvalidPlanException.class)
+                    .hasMessageContaining("{\"ok\":null} before it got an operation");
+        }
+    }
+
+    @Test
     void programThatEndsSaysWhy() {
         assertThatThrownBy(() -> new ProgramClient(
                         Path.of("."), List.of("sh", "-c", "echo 'connection refused' >&2; sleep 0.1")))
@@ -129,7 +144,7 @@ class ProgramClientTest {
     @Timeout(60)
     void interruptEndsTheWaitForAnAnswerAndKillsTheProgram() throws Exception {
         try (var client = new ProgramClient(
-                Path.of("."), List.of("sh", "-c", "sleep 600 & echo \"{\\\"ok\\\":$!}\" | sed p; wait"))) {
+                Path.of("."), List.of("sh", "-c", "sleep 600 & echo; read -r line; echo \"{\\\"ok\\\":$!}\"; wait"))) {
             long child = (Long) Objects.requireNonNull(
                     KeyedValue.of(calls.perform(client, op("read", null)).value())
                             .value());

@@ -167,6 +167,18 @@ class JudgeTest {
     }
 
     @Test
+    void emptyHistoryDoesNotBlameTheCluster() {
+        var results = RunAnalysis.analyze(
+                Plans.plan(4),
+                new RegisterWorkload(true),
+                History.of(List.of()),
+                WhiteBoxFindings.NONE,
+                Limits.standard());
+        assertThat(results.verdict()).isEqualTo(Verdict.VACUOUS);
+        assertThat(finding(results, "activity").summary()).isEqualTo("the history has no operation");
+    }
+
+    @Test
     void operationThatNeverSucceedsMakesARunVacuous() {
         var results = judged(Plans.plan(5), Flaw.NO_CAS);
         assertThat(results.verdict()).isEqualTo(Verdict.VACUOUS);

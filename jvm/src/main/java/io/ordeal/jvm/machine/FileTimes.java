@@ -20,7 +20,8 @@ final class FileTimes {
     /** Sets the time of a new file or folder. A link leaves that of its file as it is. */
     static void created(Path path, long millis) throws IOException {
         if (!Files.isSymbolicLink(path)
-                && (Files.isDirectory(path) || Files.getAttribute(path, "unix:nlink").equals(1))) {
+                && (Files.isDirectory(path)
+                        || Files.getAttribute(path, "unix:nlink").equals(1))) {
             set(path.toFile(), millis);
         }
     }

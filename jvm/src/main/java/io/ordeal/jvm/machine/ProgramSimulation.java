@@ -428,7 +428,9 @@ public final class ProgramSimulation implements Simulator {
     @Override
     public long currentTimeMillis() {
         nanoTime();
-        return running == null ? ProcessClock.trueMillis(now) : running.process().clock().millis(now);
+        return running == null
+                ? ProcessClock.trueMillis(now)
+                : running.process().clock().millis(now);
     }
 
     // Randomness
