@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ordeal.harness.verdict.Verdict;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -89,16 +90,22 @@ class VerdictsControl {
     void outageOfAStarvedNodeIsUnknown() {
         GenericContainer<?> node = node("slow");
         try (Ordeal store = started(node)) {
-            Runnable starve = () -> node.getDockerClient()
-                    .updateContainerCmd(node.getContainerId())
-                    .withCpuPeriod(1_000_000L)
-                    .withCpuQuota(1000L)
-                    .exec();
-            Run run = registers(store, starve).run(Duration.ofSeconds(6));
+            Run run = registers(store, () -> starve(node)).run(Duration.ofSeconds(6));
             assertThatThrownBy(() -> assertThat(run).isAvailable())
                     .hasMessageStartingWith("It is not known whether the store is available")
                     .hasMessageContaining("the host is overloaded: n1 mostly waited for a processor");
             assertThat(run.folder().resolve("history.jsonl")).content().contains("\"f\":\"pressure\"");
+        }
+    }
+
+    /** Leaves a node a thousandth of a processor. The method of docker-java for this differs between its versions. */
+    private static void starve(GenericContainer<?> node) {
+        var update = new ProcessBuilder(
+                "docker", "update", "--cpu-period=1000000", "--cpu-quota=1000", node.getContainerId());
+        try {
+            assertThat(update.start().onExit().join().exitValue()).isZero();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

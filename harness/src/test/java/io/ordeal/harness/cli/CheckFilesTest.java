@@ -59,7 +59,7 @@ class CheckFilesTest {
     void reportOfEtcdsRobustnessTestsIsOneHistory() {
         var ended = ordeal("check", "../histories/src/test/resources/etcd-report", "--model", "etcd-v2-key");
         assertThat(ended.code()).as("%s", ended).isZero();
-        assertThat(ended.out()).contains("7 operations on 2 keys have a linearization");
+        assertThat(ended.out()).contains("11 operations, 10 ok", "one order of all requests explains every answer");
     }
 
     /** It can be read only once. */

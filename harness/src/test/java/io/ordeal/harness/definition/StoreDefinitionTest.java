@@ -151,7 +151,9 @@ class StoreDefinitionTest {
     void statementsOfKnownDatabasesNeedNotBeWritten(String url) {
         var known = (Database)
                 StoreDefinition.parse(DATABASE.replace("jdbc:postgresql:", url)).access();
+        // Advisory locks end with their connection, so they need not be broken.
         assertThat(StoreOperation.ALL)
+                .filteredOn(operation -> !operation.equals(StoreOperation.BREAK))
                 .allMatch(operation -> known.lack(operation).isEmpty());
     }
 

@@ -45,7 +45,7 @@ class FaultsInForceTest {
                 .write(7, 20, 830, 840)
                 .nemesis("kill n2", "n2", 4102, GONE)
                 .read(0, 19, 5100, 5110, "n2")
-                .nemesis("start", "n2", 9205, Map.of("n2", "runs again"));
+                .nemesis("start", "n2", 4900, 9205, Map.of("n2", "runs again"));
         assertThat(scenario.explain("linearizable").getFirst().sentences())
                 .endsWith(
                         "The answer came from n2: killed at 4.102 s and back at 5.110 s.",

@@ -85,9 +85,14 @@ final class Scenario {
 
     /** A fault or a heal that takes effect at once. */
     Scenario nemesis(String fault, String targets, int time, Map<String, Object> evidence) {
+        return nemesis(fault, targets, time, time, evidence);
+    }
+
+    /** A fault or a heal that takes some time. */
+    Scenario nemesis(String fault, String targets, int begun, int time, Map<String, Object> evidence) {
         String f = fault.split(" ", 2)[0];
         add(
-                time,
+                begun,
                 (index, at) -> new Disturbance(index, at, f, Map.of("fault", fault, "does", targets)),
                 Optional.empty());
         return add(

@@ -29,9 +29,9 @@ class LogWorkloadTest {
         LOST("skipped element"),
         LATE("skipped element"),
         DOUBLED("duplicate"),
-        REORDERED("offset that goes back"),
-        COMMITS_BEFORE_IT_ANSWERS("element skipped by the group"),
-        FORGETS_COMMITS("position that goes back"),
+        REORDERED("offsets? that go(es)? back"),
+        COMMITS_BEFORE_IT_ANSWERS("elements? skipped by the group"),
+        FORGETS_COMMITS("positions? that go(es)? back"),
         APPENDS_ABORTED("aborted read"),
         COMMITS_IN_PART("half a transaction");
 
@@ -140,7 +140,7 @@ class LogWorkloadTest {
             assertThat(finding)
                     .as("seed %s: %s", seed, finding.words())
                     .isInstanceOf(mistake == Mistake.NONE ? Finding.Valid.class : Finding.Invalid.class);
-            assertThat(finding.words()).contains(mistake.anomaly);
+            assertThat(finding.words()).containsPattern(mistake.anomaly).doesNotContain("s that goes");
         }
     }
 }

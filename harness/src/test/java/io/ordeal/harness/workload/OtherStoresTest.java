@@ -243,7 +243,7 @@ class OtherStoresTest {
                 invalid(new QueueWorkload(Promise.IN_ORDER), "order", () -> queue(NEVER, NEVER, new Chance(10))),
                 invalid(
                         new QueueWorkload(Promise.EXACTLY_ONCE),
-                        "repeated delivery",
+                        "repeated deliveries",
                         () -> queue(NEVER, new Chance(10), NEVER)),
                 invalid(
                         new QueueWorkload(Promise.AT_LEAST_ONCE),

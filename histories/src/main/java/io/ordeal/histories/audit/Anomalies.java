@@ -97,7 +97,8 @@ public final class Anomalies {
         int end = rest.find() ? rest.start() : kind.length();
         String noun = kind.substring(0, end);
         String stem = times == 1 ? noun : noun.replaceFirst("(?<=[^aeiou])y$", "ie");
-        return Phrases.several(times, stem) + kind.substring(end);
+        String after = kind.substring(end);
+        return Phrases.several(times, stem) + (times == 1 ? after : after.replace(" that goes ", " that go "));
     }
 
     private static String withoutStop(String sentence) {
