@@ -3,6 +3,7 @@
 #define ORDEAL_DISK_ASYNC_H
 
 #include <linux/aio_abi.h>
+#include <sys/sendfile.h>
 
 #ifndef SYS_io_uring_setup
 #define SYS_io_uring_setup 425
@@ -191,5 +192,31 @@ ssize_t pwritev64v2(int descriptor, const struct iovec *pieces, int count, off64
 
 ssize_t pwritev2(int descriptor, const struct iovec *pieces, int count, off_t offset, int flags)
         __attribute__((alias("pwritev64v2")));
+
+// Takes note of bytes that the kernel has copied into a file. With O_DSYNC they are synced, like those of a write.
+// `end` is the offset after them, or NULL for the position of the descriptor.
+static ssize_t transferred(int descriptor, const off64_t *end, ssize_t count) {
+    struct flush flush = {.is_ours = true, .source = {descriptor, NULL}};
+    if (count <= 0 || !is_ours(descriptor, &flush.state) || !(true_fcntl(descriptor, F_GETFL) & O_DSYNC)) {
+        return count;
+    }
+    flush.to = end != NULL ? *end : lseek64(descriptor, 0, SEEK_CUR);
+    flush.from = flush.to - count;
+    return perform_flush(&flush) == 0 ? count : -1;
+}
+
+ssize_t copy_file_range(int from, off64_t *from_offset, int to, off64_t *to_offset, size_t count, unsigned flags) {
+    return transferred(to, to_offset, kernel(SYS_copy_file_range, from, from_offset, to, to_offset, count, (long) flags));
+}
+
+ssize_t splice(int from, off64_t *from_offset, int to, off64_t *to_offset, size_t count, unsigned flags) {
+    return transferred(to, to_offset, kernel(SYS_splice, from, from_offset, to, to_offset, count, (long) flags));
+}
+
+ssize_t sendfile64(int to, int from, off64_t *from_offset, size_t count) {
+    return transferred(to, NULL, kernel(SYS_sendfile, to, from, from_offset, count));
+}
+
+ssize_t sendfile(int to, int from, off_t *from_offset, size_t count) __attribute__((alias("sendfile64")));
 
 #endif

@@ -137,6 +137,16 @@ class VirtualDiskTest {
             }
         }
 
+        void forceSyncsNothingOfFileThatIsOpenOnlyForReading() throws Exception {
+            assertThat(usualStates(disk -> {
+                        write(disk.durable("f", "o"), 0, "n");
+                        try (FileChannel channel = FileChannel.open(disk.path("f"), READ)) {
+                            channel.map(MapMode.READ_ONLY, 0, 1).force();
+                        }
+                    }))
+                    .contains("{f=o}");
+        }
+
         void appendsSurviveInOrderAndTearAtPages() throws Exception {
             assertThat(states(disk -> {
                         Path file = disk.durable("f", "o");

@@ -61,6 +61,18 @@ final class AppendLog extends SerialStore {
         return element -> append(file, Records.of(element));
     }
 
+    /** The kernel copies the record from another file, without a call of {@code write}. */
+    static Appender transferWithDsync(Path log) throws IOException {
+        var file = FileChannel.open(log, WRITE, DSYNC);
+        return element -> {
+            try (var staged = FileChannel.open(Files.write(log.resolveSibling("staged"), Records.of(element)))) {
+                while (staged.position() < staged.size()) {
+                    file.transferFrom(staged, file.size(), staged.size());
+                }
+            }
+        };
+    }
+
     static Appender randomAccess(Path log, String mode) throws IOException {
         var file = new RandomAccessFile(log.toFile(), mode);
         file.seek(file.length());

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 enum Way {
     FORCE(NONE),
     DSYNC(NONE),
+    TRANSFER_WITH_DSYNC(NONE),
     RWD(NONE),
     OTHER_DESCRIPTOR(NONE),
     BUFFERED_STREAM(NONE),
@@ -81,6 +82,7 @@ enum Way {
         return switch (this) {
             case FORCE -> new AppendLog(folder, AppendLog::force);
             case DSYNC -> new AppendLog(folder, AppendLog::dsync);
+            case TRANSFER_WITH_DSYNC -> new AppendLog(folder, AppendLog::transferWithDsync);
             case RWD -> new AppendLog(folder, log -> AppendLog.randomAccess(log, "rwd"));
             case NO_SYNC -> new AppendLog(folder, log -> AppendLog.randomAccess(log, "rw"));
             case OTHER_DESCRIPTOR -> new AppendLog(folder, AppendLog::syncByAnotherDescriptor);

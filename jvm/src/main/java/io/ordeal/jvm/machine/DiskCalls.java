@@ -255,7 +255,8 @@ final class DiskCalls implements Disks {
         mapping(address).ifPresent(earlier -> mappings.remove(earlier.getKey()));
         mappings.subMap(address, address + length).clear();
         Descriptor open = descriptors.get(descriptor);
-        if (open != null) {
+        // Linux does not sync the mapping of a file that was opened only for reading.
+        if (open != null && open.file.mode().writes()) {
             mappings.put(address, new Mapping(open, position, length));
             if (writable) {
                 open.file.map(position, position + length);
