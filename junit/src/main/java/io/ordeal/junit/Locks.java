@@ -42,7 +42,7 @@ public final class Locks<C> extends KeyedTest<C, Locks<C>> {
     }
 
     /**
-     * Says how to free a lock, whoever has it. A store needs this if a lock ends neither with a {@link #lease} nor with its connection. It is
+     * Says how to free a lock, whichever client holds it. A store needs this if a lock ends neither with a {@link #lease} nor with its connection. It is
      * called after the faults, for a lock that may belong to a client which is gone, and must also succeed if the lock is free.
      */
     public Locks<C> breakLock(ClientCommand<C> operation) {

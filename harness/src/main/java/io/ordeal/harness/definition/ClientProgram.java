@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param command the program and its arguments
  * @param swaps whether it can compare and set
- * @param breaks whether it can free a lock, whoever has it
+ * @param breaks whether it can free a lock, whichever client holds it
  */
 public record ClientProgram(List<Template> command, boolean swaps, boolean breaks) implements StoreAccess {
 
@@ -30,7 +30,7 @@ public record ClientProgram(List<Template> command, boolean swaps, boolean break
         return new ClientProgram(
                 command,
                 fields.flag("cas", question, false),
-                fields.flag("break", "can the client free a lock, whoever has it?", false));
+                fields.flag("break", "can the client free a lock, whichever client holds it?", false));
     }
 
     @Override

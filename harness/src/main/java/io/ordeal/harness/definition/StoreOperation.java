@@ -37,7 +37,7 @@ public record StoreOperation(
     public static final StoreOperation CAS =
             changes(KEYS, "cas", KEY, "old", "value").refused("the key does not hold $old");
 
-    /** Frees a lock, whoever has it. A file need not have it. */
+    /** Frees a lock, whichever client holds it. A file need not have it. */
     public static final StoreOperation BREAK = changes("mutex", "break", KEY);
 
     /** The request with all steps of a transaction. Databases need none. */

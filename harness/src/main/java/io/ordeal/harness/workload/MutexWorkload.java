@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MutexWorkload extends NamedWorkload {
 
-    /** The operation that frees a lock, whoever has it. */
+    /** The operation that frees a lock, whichever client holds it. */
     public static final String BREAK = "break";
 
     private final Optional<Duration> lease;

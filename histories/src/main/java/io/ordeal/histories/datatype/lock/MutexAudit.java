@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a lock has one holder at a time. A process holds it from the end of an {@code acquire} until it begins to {@code release} it. A holder may acquire
- * it again, and then holds it until it has released it as often. A process that crashes, or whose write is refused, may have lost it. A {@code break} frees it, whoever has it. The value of {@code acquire}
+ * it again, and then holds it until it has released it as often. A process that crashes, or whose write is refused, may have lost it. A {@code break} frees it, whichever client holds it. The value of {@code acquire}
  * may be the milliseconds after which the store takes the lock back, sooner or later if clocks are wrong, as {@link ClockError} says.
  *
  * <p>If {@code acquire} returns a number, that is a fencing token. Later holders get greater ones; only a holder that acquires again may get its own. A {@code
@@ -201,7 +201,7 @@ public final class MutexAudit implements Audit {
         }
     }
 
-    /** After a crash, a client goes on as a new process, and nobody knows how often it holds the lock. */
+    /** After a crash, a client goes on as a new process, and it is not known how often it holds the lock. */
     private boolean mayBeOfSameClient(Hold one, Hold other) {
         Object name = one.answer().client();
         return anyCrashed && name != null && Objects.equals(name, other.answer().client());
