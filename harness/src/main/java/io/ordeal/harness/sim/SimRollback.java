@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,7 +34,9 @@ final class SimRollback {
     private final DurabilityInvariant durability;
     private final RaftInvariants invariants;
     private final SimFaults faults;
-    private final TreeSet<NodeName> pending = new TreeSet<>();
+
+    /** The nodes that are being rolled back, with the number of their starts when that began. */
+    private final TreeMap<NodeName, Long> pending = new TreeMap<>();
 
     SimRollback(
             Timeline timeline,
@@ -52,9 +53,9 @@ final class SimRollback {
         this.faults = faults;
     }
 
-    /** Whether the rollback itself will start this node. */
+    /** Whether the rollback itself will start this node. It gives up a node that another fault has restarted. */
     boolean willStart(SimNode node) {
-        return pending.contains(node.name());
+        return pending.getOrDefault(node.name(), -1L) == node.starts();
     }
 
     void inject(Collection<NodeName> targets, Consumer<FaultEvidence> done) {
@@ -89,7 +90,7 @@ final class SimRollback {
             } else if (!hasBegun(node.get(), log.get())) {
                 ended(name, false, "has only just started");
             } else {
-                pending.add(name);
+                pending.put(name, node.get().starts());
                 var nodeRollback = new NodeRollback(node.get(), this);
                 timeline.schedule(Rollback.AGE, nodeRollback::kill);
             }
