@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -40,6 +41,22 @@ record DataLoss(List<FaultWindow> kills, SortedSet<String> nodes) {
                 .filter(NodeEffect::hasLostData)
                 .map(effect -> effect.node().value())
                 .toList();
+    }
+
+    /** Returns a sentence for each node, about the files of the last power failure that is known to have changed any. */
+    List<String> files() {
+        var last = new TreeMap<String, String>();
+        for (FaultWindow kill : kills) {
+            for (NodeEffect effect : kill.injection().effects()) {
+                effect.powerFailure()
+                        .filter(failure -> !failure.losses().isEmpty())
+                        .ifPresent(failure -> last.put(
+                                effect.node().value(),
+                                "On %s, the power failure %s %s."
+                                        .formatted(effect.node(), time(kill), failure.effect())));
+            }
+        }
+        return List.copyOf(last.values());
     }
 
     /** Returns a sentence about the losses; empty if there are none. */

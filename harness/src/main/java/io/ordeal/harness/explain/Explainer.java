@@ -62,6 +62,13 @@ public final class Explainer {
         return new Explanation(sentences, List.of());
     }
 
+    /** Explains why the cluster did not serve after the faults. A node may run, and yet be useless without a file that it has lost. */
+    public Explanation explainRecovery(String summary) {
+        var sentences = new ArrayList<>(explain(summary).sentences());
+        sentences.addAll(DataLoss.in(circumstances.faults(), 0, Long.MAX_VALUE).files());
+        return new Explanation(sentences, List.of());
+    }
+
     private List<Explanation> explained(Evidence evidence, String summary) {
         return switch (evidence) {
             case LinearizabilityEvidence found ->

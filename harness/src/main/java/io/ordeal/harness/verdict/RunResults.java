@@ -129,7 +129,10 @@ public final class RunResults {
                     .flatMap(finding -> finding
                             .evidence()
                             .map(evidence -> explainer.explain(evidence, finding.summary()))
-                            .orElseGet(() -> List.of(explainer.explain(finding.summary())))
+                            .orElseGet(() -> List.of(
+                                    finding.checker().equals(Recovery.NAME)
+                                            ? explainer.explainRecovery(finding.summary())
+                                            : explainer.explain(finding.summary())))
                             .stream())
                     .distinct()
                     .toList();

@@ -128,6 +128,14 @@ class RestartTest {
     }
 
     @Test
+    void failedRecoveryNamesWhatPowerFailuresHaveLost() {
+        assertThat(run(new Fragile(9, 139), KILL, true).explanations())
+                .flatMap(explanation -> explanation.sentences())
+                .anyMatch(sentence -> sentence.matches(
+                        "On n2, the power failure (at|by) 1.00\\d s cut /data/members from 9 to 5 bytes."));
+    }
+
+    @Test
     void nodeThatStartsInTheEndIsOnlyNamed() {
         RunResults results = run(new Fragile(2, 1), KILL, false);
         assertThat(results.verdict()).isEqualTo(Verdict.VALID);
