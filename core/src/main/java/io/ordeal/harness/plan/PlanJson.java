@@ -28,6 +28,8 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +50,8 @@ public final class PlanJson {
                     .addDeserializer(Duration.class, new FromText<>(Duration.class, Durations::read))
                     .addSerializer(Fault.class, new AsText<>(Fault.class, Fault::text))
                     .addDeserializer(Fault.class, new FromText<>(Fault.class, Fault::parse))
+                    .addSerializer(NodeName.class, new AsText<>(NodeName.class, NodeName::value))
+                    .addDeserializer(NodeName.class, new FromText<>(NodeName.class, NodeName::new))
                     .addSerializer(Shortcut.class, new AsText<>(Shortcut.class, Shortcut::word))
                     .addDeserializer(Shortcut.class, new FromText<>(Shortcut.class, Shortcut::parse)))
             .enable(
@@ -64,7 +68,14 @@ public final class PlanJson {
     private PlanJson() {}
 
     public static String write(TestPlan plan) {
-        return indented(JSON, plan);
+        ObjectNode fields = JSON.valueToTree(plan);
+        if (plan.roles().equals(Roles.NONE)) {
+            fields.remove("roles");
+        }
+        if (plan.failover().isZero()) {
+            fields.remove("failover");
+        }
+        return indented(JSON, fields);
     }
 
     /** Returns JSON as the files of a run have it: each field and element on a line, which ends alike on every system. */
@@ -94,6 +105,9 @@ public final class PlanJson {
         plan.putIfAbsent("availability", plan.booleanNode(true));
         plan.putIfAbsent("powerFailures", plan.booleanNode(false));
         plan.putIfAbsent("strictNames", plan.booleanNode(false));
+        plan.putIfAbsent("roles", JSON.valueToTree(Roles.NONE));
+        plan.putIfAbsent("failover", JSON.valueToTree(Duration.ZERO));
+        plan.putIfAbsent("compose", plan.textNode(""));
         try {
             TestPlan read = JSON.treeToValue(plan, TestPlan.class);
             PlannedFaults.check(read, read.schedule());

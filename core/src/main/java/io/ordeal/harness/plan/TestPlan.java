@@ -11,6 +11,7 @@ import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,9 @@ import java.util.stream.IntStream;
  * @param seed decides every random choice
  * @param powerFailures whether kills are power failures even without faults of disks; see {@link #kills}
  * @param strictNames whether kills are power failures that lose each change of a name until its folder is synced
+ * @param roles of the nodes; {@link Roles#NONE} if they are equal, and named {@code n1}, {@code n2} and so on
+ * @param failover how long the store may take to replace a lost node; zero for the default
+ * @param compose the Compose file that the definition names, with its variables resolved; empty if it names none
  */
 public record TestPlan(
         String version,
@@ -71,7 +75,10 @@ public record TestPlan(
         boolean failFast,
         long seed,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean powerFailures,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean strictNames) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean strictNames,
+        Roles roles,
+        Duration failover,
+        String compose) {
 
     public static final String DEFAULT_SYSTEM = "ordeal";
     public static final String DEFAULT_WORKLOAD = "register";
@@ -128,6 +135,10 @@ public record TestPlan(
         require(timeLimit.isPositive(), "time limit must be above 0");
         require(opTimeout.isPositive(), "operation timeout must be above 0");
         require(!recoveryLimit.isNegative(), "recovery limit must not be negative");
+        require(!failover.isNegative(), "failover must not be negative");
+        require(
+                roles.equals(Roles.NONE) || roles.nodes().size() == nodes,
+                "the roles have %s nodes, not %s".formatted(roles.nodes().size(), nodes));
     }
 
     /** A plan whose kills are power failures only if it has faults of disks. */
@@ -180,7 +191,10 @@ public record TestPlan(
                 failFast,
                 seed,
                 false,
-                false);
+                false,
+                Roles.NONE,
+                Duration.ZERO,
+                "");
     }
 
     /** Returns the name of the folder in a store that has the runs of this workload; mixtures share one. */
@@ -190,9 +204,11 @@ public record TestPlan(
 
     /** Returns the nodes with which the run begins. */
     public List<NodeName> members() {
-        return IntStream.rangeClosed(1, nodes)
-                .mapToObj(number -> new NodeName("n" + number))
-                .toList();
+        return !roles.equals(Roles.NONE)
+                ? roles.nodes()
+                : IntStream.rangeClosed(1, nodes)
+                        .mapToObj(number -> new NodeName("n" + number))
+                        .toList();
     }
 
     /** Returns the version of this harness, or {@code dev} if it does not run from a jar. */
@@ -258,66 +274,12 @@ public record TestPlan(
     }
 
     /** Builds plans. Unless a schedule is given, one is drawn from the fault packages, the time limit and the seed. */
-    public static final class Builder {
-
-        private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
-        private static final Duration SIMULATED_RECOVERY_LIMIT = Duration.ofSeconds(20);
-
-        private String version = harnessVersion();
-        private String commit = HarnessBuild.THIS.commit();
-        private String image = "";
-        private ClusterKind cluster = ClusterKind.SIM;
-        private String system = DEFAULT_SYSTEM;
-        private String definition = "";
-        private int nodes = DEFAULT_NODES;
-        private String workload = DEFAULT_WORKLOAD;
-        private Reads reads = Reads.QUORUM;
-        private List<Shortcut> shortcuts = List.of();
-        private int keys = DEFAULT_KEYS;
-        private List<FaultPackage> packages = FaultPackage.parse(DEFAULT_FAULTS);
-        private Optional<List<String>> faults = Optional.empty();
-        private boolean swarmFaults;
-        private double density = 1;
-        private Schedule schedule = Schedule.NONE;
-        private Duration timeLimit = Duration.ofSeconds(DEFAULT_TIME_LIMIT_SECONDS);
-        private double rate = DEFAULT_RATE;
-        private int concurrency = DEFAULT_CONCURRENCY;
-        private Duration opTimeout = Duration.ofSeconds(DEFAULT_OP_TIMEOUT_SECONDS);
-        private Optional<Duration> recoveryLimit = Optional.empty();
-        private boolean availability = true;
-        private boolean failFast = true;
-        private long seed;
-        private boolean powerFailures;
-        private boolean strictNames;
+    public static final class Builder extends PlanValues {
 
         private Builder() {}
 
         private Builder(TestPlan plan) {
-            version = plan.version;
-            commit = plan.commit;
-            image = plan.image;
-            cluster = plan.cluster;
-            system = plan.system;
-            definition = plan.definition;
-            nodes = plan.nodes;
-            workload = plan.workload;
-            reads = plan.reads;
-            shortcuts = plan.shortcuts;
-            keys = plan.keys;
-            faults = Optional.of(plan.faults);
-            swarmFaults = plan.swarmFaults;
-            density = plan.density;
-            schedule = plan.schedule;
-            timeLimit = plan.timeLimit;
-            rate = plan.rate;
-            concurrency = plan.concurrency;
-            opTimeout = plan.opTimeout;
-            recoveryLimit = Optional.of(plan.recoveryLimit);
-            availability = plan.availability;
-            failFast = plan.failFast;
-            seed = plan.seed;
-            powerFailures = plan.powerFailures;
-            strictNames = plan.strictNames;
+            super(plan);
         }
 
         public Builder cluster(ClusterKind where) {
@@ -464,37 +426,28 @@ public record TestPlan(
             return this;
         }
 
+        /** Gives the nodes roles and names of their own, and sets their number. */
+        public Builder roles(Roles ofNodes) {
+            roles = ofNodes;
+            nodes = ofNodes.equals(Roles.NONE) ? nodes : ofNodes.nodes().size();
+            return this;
+        }
+
+        /** Sets how long the store may take to replace a lost node. Zero stands for the default. */
+        public Builder failover(Duration limit) {
+            failover = limit;
+            return this;
+        }
+
+        /** Sets the resolved text of the Compose file that the system's file names. */
+        public Builder compose(String text) {
+            compose = text;
+            return this;
+        }
+
         /** @throws InvalidPlanException if a value is out of range */
         public TestPlan build() {
-            return new TestPlan(
-                    version,
-                    commit,
-                    image,
-                    cluster,
-                    system,
-                    definition,
-                    nodes,
-                    workload,
-                    reads,
-                    shortcuts,
-                    keys,
-                    faults.orElseGet(
-                            () -> packages.stream().map(FaultPackage::name).toList()),
-                    swarmFaults,
-                    density,
-                    faults.isPresent()
-                            ? schedule
-                            : PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed),
-                    timeLimit,
-                    rate,
-                    concurrency,
-                    opTimeout,
-                    recoveryLimit.orElse(cluster == ClusterKind.SIM ? SIMULATED_RECOVERY_LIMIT : RECOVERY_LIMIT),
-                    availability,
-                    failFast,
-                    seed,
-                    powerFailures,
-                    strictNames);
+            return plan();
         }
     }
 }

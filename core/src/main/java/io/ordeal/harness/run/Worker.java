@@ -8,6 +8,7 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ final class Worker {
     private final ClientFactory clients;
     private final Duration opTimeout;
     private final int threads;
+    private final Roles roles;
     private final Runnable available;
     private long process;
     private @Nullable Client client;
@@ -38,6 +40,7 @@ final class Worker {
         this.clients = clients;
         this.opTimeout = plan.opTimeout();
         this.threads = plan.concurrency();
+        this.roles = plan.roles();
         this.process = thread;
         this.available = available;
     }
@@ -96,7 +99,7 @@ final class Worker {
     private Client connected() {
         Client open = client;
         if (open == null) {
-            open = clients.open(ClientRouting.node(process, cluster.nodes()));
+            open = clients.open(ClientRouting.node(process, roles.servingAmong(cluster.nodes())));
             client = open;
         }
         return open;

@@ -68,6 +68,11 @@ public interface SystemUnderTest {
             throw new IllegalStateException("the image of " + name() + " is made elsewhere");
         }
 
+        /** Returns the ports besides the client port that this machine connects to. */
+        default List<Integer> otherPorts() {
+            return List.of();
+        }
+
         /** Returns the folder of a node's data; empty if it is the only volume that the image declares. */
         default Optional<String> dataFolder() {
             return Optional.empty();

@@ -1,0 +1,114 @@
+package io.ordeal.harness.plan;
+
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
+import io.ordeal.harness.plan.TestPlan.Reads;
+import io.ordeal.nemesis.cluster.Shortcut;
+import io.ordeal.nemesis.schedule.FaultPackage;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The values of a plan that is being built, with the defaults of the command line. */
+abstract class PlanValues {
+
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration SIMULATED_RECOVERY_LIMIT = Duration.ofSeconds(20);
+
+    String version = TestPlan.harnessVersion();
+    String commit = HarnessBuild.THIS.commit();
+    String image = "";
+    ClusterKind cluster = ClusterKind.SIM;
+    String system = TestPlan.DEFAULT_SYSTEM;
+    String definition = "";
+    int nodes = TestPlan.DEFAULT_NODES;
+    String workload = TestPlan.DEFAULT_WORKLOAD;
+    Reads reads = Reads.QUORUM;
+    List<Shortcut> shortcuts = List.of();
+    int keys = TestPlan.DEFAULT_KEYS;
+    List<FaultPackage> packages = FaultPackage.parse(TestPlan.DEFAULT_FAULTS);
+    Optional<List<String>> faults = Optional.empty();
+    boolean swarmFaults;
+    double density = 1;
+    Schedule schedule = Schedule.NONE;
+    Duration timeLimit = Duration.ofSeconds(TestPlan.DEFAULT_TIME_LIMIT_SECONDS);
+    double rate = TestPlan.DEFAULT_RATE;
+    int concurrency = TestPlan.DEFAULT_CONCURRENCY;
+    Duration opTimeout = Duration.ofSeconds(TestPlan.DEFAULT_OP_TIMEOUT_SECONDS);
+    Optional<Duration> recoveryLimit = Optional.empty();
+    boolean availability = true;
+    boolean failFast = true;
+    long seed;
+    boolean powerFailures;
+    boolean strictNames;
+    Roles roles = Roles.NONE;
+    Duration failover = Duration.ZERO;
+    String compose = "";
+
+    PlanValues() {}
+
+    PlanValues(TestPlan plan) {
+        version = plan.version();
+        commit = plan.commit();
+        image = plan.image();
+        cluster = plan.cluster();
+        system = plan.system();
+        definition = plan.definition();
+        nodes = plan.nodes();
+        workload = plan.workload();
+        reads = plan.reads();
+        shortcuts = plan.shortcuts();
+        keys = plan.keys();
+        faults = Optional.of(plan.faults());
+        swarmFaults = plan.swarmFaults();
+        density = plan.density();
+        schedule = plan.schedule();
+        timeLimit = plan.timeLimit();
+        rate = plan.rate();
+        concurrency = plan.concurrency();
+        opTimeout = plan.opTimeout();
+        recoveryLimit = Optional.of(plan.recoveryLimit());
+        availability = plan.availability();
+        failFast = plan.failFast();
+        seed = plan.seed();
+        powerFailures = plan.powerFailures();
+        strictNames = plan.strictNames();
+        roles = plan.roles();
+        failover = plan.failover();
+        compose = plan.compose();
+    }
+
+    /** Returns the plan. Draws its schedule, unless one is given. */
+    final TestPlan plan() {
+        return new TestPlan(
+                version,
+                commit,
+                image,
+                cluster,
+                system,
+                definition,
+                nodes,
+                workload,
+                reads,
+                shortcuts,
+                keys,
+                faults.orElseGet(() -> packages.stream().map(FaultPackage::name).toList()),
+                swarmFaults,
+                density,
+                faults.isPresent() ? schedule : PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed),
+                timeLimit,
+                rate,
+                concurrency,
+                opTimeout,
+                recoveryLimit.orElse(cluster == ClusterKind.SIM ? SIMULATED_RECOVERY_LIMIT : RECOVERY_LIMIT),
+                availability,
+                failFast,
+                seed,
+                powerFailures,
+                strictNames,
+                roles,
+                failover,
+                compose);
+    }
+}

@@ -1,0 +1,132 @@
+package io.ordeal.docker.system;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+
+/**
+ * The settings of a service's containers, apart from image, arguments and environment. They mean what they mean in a Compose file.
+ *
+ * @param health how one sees that a container is ready; empty if the image says so, or nothing does
+ */
+public record ContainerSettings(
+        Execution execution, Limits limits, Networking networking, List<Mount> mounts, Optional<HealthCheck> health) {
+
+    /** The settings of the image and of the engine. */
+    public static final ContainerSettings DEFAULT =
+            new ContainerSettings(Execution.DEFAULT, Limits.NONE, Networking.DEFAULT, List.of(), Optional.empty());
+
+    /**
+     * How the command runs.
+     *
+     * @param entryPoint replaces that of the image; an empty list stands for none
+     * @param isInteractive whether standard input stays open
+     * @param addedCapabilities such as {@code IPC_LOCK}, without {@code CAP_}
+     */
+    public record Execution(
+            Optional<List<String>> entryPoint,
+            Optional<String> user,
+            List<String> groups,
+            Optional<String> workingFolder,
+            Optional<String> stopSignal,
+            boolean isInteractive,
+            boolean isReadOnly,
+            List<String> addedCapabilities,
+            List<String> droppedCapabilities,
+            List<String> securityOptions) {
+
+        public static final Execution DEFAULT = new Execution(
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    /**
+     * The resources of a container. Sizes are in bytes.
+     *
+     * @param nanoCpus billionths of a processor
+     */
+    public record Limits(
+            OptionalLong memory,
+            OptionalLong nanoCpus,
+            OptionalLong processes,
+            OptionalLong sharedMemory,
+            List<Ulimit> ulimits) {
+
+        public static final Limits NONE = new Limits(
+                OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty(), List.of());
+    }
+
+    /** A limit of the kernel; -1 stands for none. */
+    public record Ulimit(String name, long soft, long hard) {}
+
+    /**
+     * How others reach a container.
+     *
+     * @param networks names; two services reach each other only if they share one
+     * @param aliases host names besides those of the service and its nodes, such as its {@code container_name}
+     * @param address a fixed IPv4 address
+     * @param extraHosts lines for {@code /etc/hosts}, as {@code name:address}
+     */
+    public record Networking(
+            List<String> networks,
+            List<String> aliases,
+            Optional<String> hostName,
+            Optional<String> address,
+            List<String> extraHosts,
+            SortedMap<String, String> sysctls) {
+
+        public static final Networking DEFAULT = new Networking(
+                List.of("default"),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Collections.emptySortedMap());
+    }
+
+    /** Something that is mounted in a container. */
+    public sealed interface Mount {
+
+        /** Returns the absolute path in the container. */
+        String target();
+
+        /**
+         * A volume, which each run makes anew.
+         *
+         * @param name by which containers share it; empty if each container has its own
+         * @param isFilled whether it gets the files that the image has at this path
+         */
+        record Volume(String target, Optional<String> name, boolean isReadOnly, boolean isFilled) implements Mount {}
+
+        /** A file or folder of this machine. Containers get a copy, so they cannot change it. It need not exist. */
+        record Bind(String target, Path source, boolean isReadOnly) implements Mount {}
+
+        /** A read-only file with this text, such as a config or a secret. */
+        record Text(String target, String content, OptionalInt mode, int user, int group) implements Mount {}
+
+        /** A folder in memory, with options such as {@code size=64m}. */
+        record Memory(String target, String options) implements Mount {}
+    }
+
+    /**
+     * A command in the container that succeeds once it is ready.
+     *
+     * @param command its words; none switches off the check of the image
+     * @param timeout of one attempt
+     * @param patience how long Docker would wait at least until it calls the container unhealthy
+     */
+    public record HealthCheck(List<String> command, Duration timeout, Duration patience) {}
+}

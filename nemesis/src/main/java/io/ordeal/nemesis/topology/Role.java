@@ -1,0 +1,58 @@
+package io.ordeal.nemesis.topology;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Nodes that do the same job in a cluster, such as its gateways.
+ *
+ * @param nodes with which a run begins
+ * @param needs how many of them the cluster needs to serve clients; 0 if it can do without all of them
+ */
+public record Role(String name, List<NodeName> nodes, int needs) {
+
+    /** @throws IllegalArgumentException if it has no nodes, or needs more than it has */
+    public Role {
+        nodes = nodes.stream().sorted().distinct().toList();
+        if (nodes.isEmpty()) {
+            throw new IllegalArgumentException("the role " + name + " has no nodes");
+        }
+        if (needs < 0 || needs > nodes.size()) {
+            throw new IllegalArgumentException(
+                    "the role %s can need 0 to %s of its nodes, not %s".formatted(name, nodes.size(), needs));
+        }
+    }
+
+    /** Returns a role that needs a majority of its nodes. */
+    public static Role of(String name, List<NodeName> nodes) {
+        return new Role(name, nodes, nodes.size() / 2 + 1);
+    }
+
+    /** Returns a role whose only node has its name, or whose nodes are {@code name-1}, {@code name-2} and so on. */
+    public static Role of(String name, int count) {
+        return of(
+                name,
+                count == 1
+                        ? List.of(new NodeName(name))
+                        : IntStream.rangeClosed(1, count)
+                                .mapToObj(number -> numbered(name, number))
+                                .toList());
+    }
+
+    private static NodeName numbered(String role, int number) {
+        return new NodeName(role + "-" + number);
+    }
+
+    /** Returns the name of a node that joins during a run. The first one has the number 1. */
+    public NodeName newcomer(int number) {
+        return new NodeName(name + "-new" + number);
+    }
+
+    /** Returns whether a node has this role from the start, or has joined it. */
+    public boolean has(NodeName node) {
+        String prefix = name + "-new";
+        return nodes.contains(node)
+                || (node.value().startsWith(prefix)
+                        && node.value().substring(prefix.length()).matches("[0-9]+"));
+    }
+}
