@@ -12,6 +12,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +38,26 @@ public final class HttpClient implements Client {
     private final NodeName node;
     private final Wire wire;
     private final HttpCalls calls;
+    private final BiFunction<String, OptionalLong, Responder> responders;
     /** The call that has no reply yet. */
     private @Nullable Send pending;
 
-    private HttpClient(NodeName node, Wire wire, HttpCalls calls) {
+    private HttpClient(
+            NodeName node, Wire wire, HttpCalls calls, BiFunction<String, OptionalLong, Responder> responders) {
+        this.responders = responders;
         this.node = node;
         this.wire = wire;
         this.calls = calls;
     }
 
-    /** Returns the clients of a cluster. */
+    /** Returns the clients of a cluster whose nodes are known to answer by themselves. */
     public static ClientFactory of(HttpCluster cluster, HttpCalls calls) {
-        return node -> new HttpClient(node, cluster.connect(node), calls);
+        return node -> new HttpClient(node, cluster.connect(node), calls, Responder::new);
+    }
+
+    /** Returns the clients of a store that Ordeal does not know. Each of its nodes may be a proxy. */
+    public static ClientFactory ofUnknownStore(HttpCluster cluster, HttpCalls calls) {
+        return node -> new HttpClient(node, cluster.connect(node), calls, Responder::ofRequestTo);
     }
 
     /** Returns status and body of an answer in one line, shortened, as the error of an operation has them. */
@@ -106,7 +115,7 @@ public final class HttpClient implements Client {
 
     private Optional<Responder> responder(Reply reply) {
         return reply instanceof Reply.Answered(var _, var headers, String body)
-                ? Optional.of(new Responder(
+                ? Optional.of(responders.apply(
                         headers.getOrDefault(Wire.ANSWERED_BY, node.value()), term(headers.get(TERM), body)))
                 : Optional.empty();
     }

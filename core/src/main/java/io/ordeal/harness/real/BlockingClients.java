@@ -5,6 +5,7 @@ import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.End;
 import io.ordeal.harness.client.Client.State;
 import io.ordeal.harness.client.ClientFactory;
+import io.ordeal.harness.client.NodeAliases;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.InvalidPlanException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,6 +100,14 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
          * @throws Exception if it is not known whether the operation has taken effect, or will, unless {@link #isRefusal} says otherwise
          */
         Result perform(C client, Op op) throws Exception;
+
+        /**
+         * Returns the name of the node that answered, if the client has said so. It is called on the thread of {@link #perform},
+         * right after that has returned. {@link NodeAliases} finds the name for an address.
+         */
+        default Optional<String> answeredBy(C client) {
+            return Optional.empty();
+        }
 
         /** Returns whether an operation only reads. Without a result, it has failed. */
         boolean reads(Op op);
@@ -383,7 +391,11 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             try {
                 Result result = calls.perform(open.client(), op);
                 hasWorked = true;
-                var responder = new Responder(open.server().value(), OptionalLong.empty());
+                String server = open.server().value();
+                Responder responder = calls.answeredBy(open.client())
+                        .filter(named -> !named.isBlank())
+                        .map(named -> Responder.named(named, server))
+                        .orElseGet(() -> Responder.ofClient(server));
                 return new End(result, State.CONNECTED, Optional.of(responder));
             } catch (InvalidPlanException mistake) {
                 throw mistake;

@@ -95,6 +95,39 @@ class BlockingClientsTest {
     }
 
     @Test
+    void nodeIsKnownOnlyIfTheClientNamesIt() {
+        var naming = new BlockingClients.Calls<String>() {
+            @Override
+            public Result perform(String client, Op op) {
+                return Result.ok(op.value());
+            }
+
+            @Override
+            public Optional<String> answeredBy(String client) {
+                return Optional.of("n3");
+            }
+
+            @Override
+            public boolean reads(Op op) {
+                return false;
+            }
+
+            @Override
+            public boolean isRefusal(Exception thrown) {
+                return false;
+            }
+        };
+        var clients = new BlockingClients<>(NodeName::value, Routing.NONE, naming, timeline, PATIENCE);
+
+        assertThat(end(clients, WRITE)
+                        .responder()
+                        .map(it -> it.node() + ", " + it.route().orElseThrow()))
+                .contains("n3, client of n1");
+        assertThat(end(clients(() -> {}), WRITE).responder().flatMap(Responder::route))
+                .contains("client");
+    }
+
+    @Test
     void writeThatThrowsMayHaveHadAnEffect() {
         assertThat(end(
                         clients(() -> {

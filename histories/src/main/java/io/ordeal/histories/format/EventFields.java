@@ -64,11 +64,12 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
     private final Field key = new Field("key");
     private final Field node = new Field("node");
     private final Field term = new Field("term");
+    private final Field route = new Field("route");
     private final Field isFinal = new Field(FinalRead.FIELD);
     private final Field rebalances = new Field("rebalance-log");
     private final Field seeks = new Field("seek-to-beginning?");
     private final List<Field> known =
-            List.of(index, time, process, type, f, value, error, key, node, term, isFinal, rebalances, seeks);
+            List.of(index, time, process, type, f, value, error, key, node, term, route, isFinal, rebalances, seeks);
     /** The same by the names that the file has for them. */
     private final Map<String, Field> byName = new HashMap<>();
 
@@ -247,6 +248,9 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
         for (Object field : unread) {
             UnreadFields.count(Objects.requireNonNullElseGet(name(field), () -> Edn.text(field)), event, unjudged);
         }
+        if (route.value != null && route().isEmpty()) {
+            UnreadFields.count(route.name, event, unjudged);
+        }
         if (isFinal.value != null && !(operation.equals("read") && isFinal.value instanceof Boolean)) {
             UnreadFields.count(isFinal.name, event, unjudged);
         }
@@ -414,10 +418,16 @@ final class EventFields implements BiConsumer<@Nullable Object, @Nullable Object
             case Keyword(String text) -> text;
             case null, default -> "";
         };
-        return name.isBlank()
-                ? Optional.empty()
-                : Optional.of(new Responder(
-                        name, term.value instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty()));
+        if (name.isBlank()) {
+            return Optional.empty();
+        }
+        var plain =
+                new Responder(name, term.value instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty());
+        return Optional.of(route().map(plain::withRoute).orElse(plain));
+    }
+
+    private Optional<String> route() {
+        return Optional.ofNullable(name(route.value)).filter(Responder::isRoute);
     }
 
     Set<Object> emptyReads() {

@@ -30,7 +30,8 @@ public enum HistoryFormat {
         VALUE("value"),
         ERROR("error"),
         NODE("node"),
-        TERM("term");
+        TERM("term"),
+        ROUTE("route");
 
         private final String edn;
         private final String json;
@@ -99,6 +100,7 @@ public enum HistoryFormat {
         if (event instanceof Completion && responder.isPresent()) {
             value(responder.get().node(), name(Field.NODE, line));
             responder.get().term().ifPresent(term -> name(Field.TERM, line).append(term));
+            responder.get().route().ifPresent(route -> value(route, name(Field.ROUTE, line)));
         }
         line.append('}');
     }

@@ -88,8 +88,8 @@ public final class History {
         private final Openings<Integer> openings = new Openings<>();
 
         private final List<@Nullable Responder> responders = new ArrayList<>();
-        /** One instance for all operations that a node answered in a term. */
-        private final Map<Responder, Responder> distinct = new LinkedHashMap<>();
+        /** One instance for all operations that a node answered in a term, by one route. */
+        private final Map<List<Object>, Responder> distinct = new LinkedHashMap<>();
 
         /** @throws MalformedHistoryException if {@code event} cannot follow those before it */
         public void add(Event event) {
@@ -123,7 +123,7 @@ public final class History {
             while (responders.size() <= operation) {
                 responders.add(null);
             }
-            Responder known = distinct.putIfAbsent(responder, responder);
+            Responder known = distinct.putIfAbsent(List.of(responder, responder.route()), responder);
             responders.set(operation, known == null ? responder : known);
         }
 

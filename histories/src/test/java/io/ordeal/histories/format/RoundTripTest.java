@@ -114,6 +114,32 @@ class RoundTripTest {
                         Optional.empty());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"h.edn", "h.jsonl"})
+    void routesOfAnswersAreWrittenAndRead(String name) throws IOException {
+        var pairing = new History.Pairing();
+        int index = 0;
+        for (Responder responder : List.of(
+                new Responder("n2", OptionalLong.empty()),
+                Responder.ofRequestTo("n2", OptionalLong.empty()),
+                Responder.ofClient("n2"),
+                Responder.named("n2", "n1"))) {
+            pairing.add(new Invocation(index++, index, 0, "read", null));
+            pairing.add(
+                    new Completion(index++, index, 0, Outcome.OK, "read", 5, Optional.empty()), Optional.of(responder));
+        }
+        Path file = folder.resolve(name);
+        try (HistoryWriter writer = HistoryWriter.create(file)) {
+            writer.append(pairing.history());
+        }
+
+        var read = HistoryReader.read(file, Truncation.REFUSED);
+        assertThat(read.operations().stream()
+                        .flatMap(operation -> read.responder(operation).stream())
+                        .map(it -> it.node() + " " + it.contacted() + " " + it.isKnown() + " " + it.wasReached()))
+                .containsExactly("n2 n2 true true", "n2 n2 false true", "n2 n2 false false", "n2 n1 true true");
+    }
+
     @Test
     void nodesOfAFileThatIsSortedByTimeStayWithTheirOperations() throws IOException {
         Path file = folder.resolve("two-logs.jsonl");
