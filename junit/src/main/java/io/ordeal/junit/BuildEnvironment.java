@@ -1,6 +1,7 @@
 package io.ordeal.junit;
 
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.real.Uninterrupted;
 import io.ordeal.harness.report.TestBuild;
 import io.ordeal.harness.store.RunFolder;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.testcontainers.containers.GenericContainer;
 
 /** What a run takes from the build in which it happens, and leaves there. */
@@ -64,26 +66,27 @@ final class BuildEnvironment {
                 .toAbsolutePath();
     }
 
+    /** Returns the name that a plan has for the system under test. */
+    static String system() {
+        return Ordeal.test().map(UserTest::toString).orElse("containers");
+    }
+
     /**
-     * Performs a step that comes before a run. If it fails, a folder of the store gets the logs of the nodes.
+     * Keeps the logs of the nodes after a failure that has come before a run. Returns the failure with the path of their folder.
      *
-     * @throws IllegalStateException if the step throws one; its message names the folder
+     * @param logs writes them into the folder that it is given
      */
-    static void keepLogsIfFails(TestPlan plan, Map<NodeName, GenericContainer<?>> nodes, Runnable step) {
+    static IllegalStateException withLogs(IllegalStateException failure, TestPlan plan, Consumer<Path> logs) {
         try {
-            step.run();
-        } catch (IllegalStateException failure) {
-            try {
-                RunFolder folder = RunFolder.create(store(), plan.ranOn(""), Instant.now());
-                keepLogs(nodes, folder.nodes());
-                folder.writeFailure(failure);
-                throw new IllegalStateException(
-                        "%s%n  The logs of the nodes are in %s".formatted(failure.getMessage(), folder.nodes()),
-                        failure.getCause());
-            } catch (IOException | UncheckedIOException e) {
-                failure.addSuppressed(e);
-                throw failure;
-            }
+            RunFolder folder = RunFolder.create(store(), plan.ranOn(""), Instant.now());
+            logs.accept(folder.nodes());
+            folder.writeFailure(failure);
+            return new IllegalStateException(
+                    "%s%n  The logs of the nodes are in %s".formatted(failure.getMessage(), folder.nodes()),
+                    failure.getCause());
+        } catch (IOException | UncheckedIOException e) {
+            failure.addSuppressed(e);
+            return failure;
         }
     }
 

@@ -13,8 +13,10 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -29,7 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Connects to nodes that have started, again and again until that succeeds, and disconnects. */
+/** Connects to serving nodes that have started, again and again until that succeeds, and disconnects. */
 final class ClientReadiness implements ForwardingCluster, AwaitsClients, RemembersDamage {
 
     /** A node that takes longer counts as started all the same. */
@@ -44,6 +46,7 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients, Remembe
     private static final int INSPECTION = 10;
 
     private final Cluster inner;
+    private final Roles roles;
     private final Opening<?> opening;
     private final DamagedMinority damaged;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -51,7 +54,8 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients, Remembe
     /** Nodes that a fault has ended since they were last started. */
     private final Set<NodeName> killed = ConcurrentHashMap.newKeySet();
 
-    ClientReadiness(Cluster inner, DamagedMinority damaged, Opening<?> opening) {
+    ClientReadiness(Cluster inner, Roles roles, DamagedMinority damaged, Opening<?> opening) {
+        this.roles = roles;
         this.inner = inner;
         this.opening = opening;
         this.damaged = damaged;
@@ -85,12 +89,12 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients, Remembe
         long before = started.facts().get(FaultEvidence.MILLIS) instanceof Number millis ? millis.longValue() : 0;
         long began = System.nanoTime() - Duration.ofMillis(before).toNanos();
         Thread.startVirtualThread(() -> {
-            FaultEvidence complete = whenConnected(nodes, started, began);
+            FaultEvidence complete = whenConnected(roles.servingAmong(List.copyOf(nodes)), started, began);
             timeline().execute(() -> done.accept(complete));
         });
     }
 
-    private FaultEvidence whenConnected(SortedSet<NodeName> nodes, FaultEvidence started, long began) {
+    private FaultEvidence whenConnected(List<NodeName> nodes, FaultEvidence started, long began) {
         var attempts = new ArrayList<Future<Optional<NodeEffect>>>();
         FaultEvidence evidence = started;
         var threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -6,6 +6,7 @@ import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,14 @@ final class ContainerDeployment implements Deployment {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerDeployment.class);
 
     private final SortedMap<NodeName, GenericContainer<?>> nodes;
+    private final Roles declared;
     private final Optional<Network> network;
     private AttachedCluster.@Nullable Preparation preparation;
     private Optional<CleanupProcess> cleanup = Optional.empty();
 
     /** @param connected whether the nodes get a network of their own, in which they have their names */
-    ContainerDeployment(SortedMap<NodeName, GenericContainer<?>> nodes, boolean connected) {
+    ContainerDeployment(SortedMap<NodeName, GenericContainer<?>> nodes, Roles declared, boolean connected) {
+        this.declared = declared;
         this.nodes = nodes;
         this.network = connected
                 ? Optional.of(Network.builder()
@@ -72,10 +75,15 @@ final class ContainerDeployment implements Deployment {
     }
 
     @Override
-    public void start() {
-        if (preparation != null) {
-            return;
+    public Roles start(RoleSettings settings) {
+        Roles roles = settings.applyTo(declared, nodes.size());
+        if (preparation == null) {
+            startContainers();
         }
+        return roles;
+    }
+
+    private void startContainers() {
         nodes.values().stream()
                 .filter(node -> node.getContainerId() != null)
                 .findFirst()

@@ -5,6 +5,8 @@ import io.ordeal.harness.plan.UserTest;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,8 +28,18 @@ interface Deployment extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Starts the nodes, unless they are running. */
-    void start();
+    /** Starts the nodes, and returns their roles. */
+    Roles start(RoleSettings settings);
+
+    /** Returns whether the started nodes run where this JVM can reach them. */
+    default boolean isHere() {
+        return true;
+    }
+
+    /** Writes what the nodes have printed to {@code <folder>/<node>/server.log}. */
+    default void keepLogs(Path folder) {
+        BuildEnvironment.keepLogs(nodes(), folder);
+    }
 
     /** Returns the running nodes as a cluster that can have faults. */
     Cluster attach(Timeline timeline);

@@ -1,26 +1,17 @@
 package io.ordeal.junit;
 
 import io.ordeal.harness.plan.UserTest;
-import io.ordeal.harness.real.Uninterrupted;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.jvm.Program;
-import io.ordeal.nemesis.fault.DamagedMinority;
-import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -66,26 +57,13 @@ public final class Ordeal
     /** The test that this thread, or the one that has started it, performs. */
     private static final InheritableThreadLocal<UserTest> TEST = new InheritableThreadLocal<>();
 
-    final Deployment deployment;
-
-    /** Damage outlives the run that has done it. */
-    final DamagedMinority damaged = new DamagedMinority();
-
-    private final ReentrantLock lock = new ReentrantLock();
-
-    /** What became of runs that did not end, by test. */
-    private final Map<UserTest, String> unfinished = new ConcurrentHashMap<>();
-
-    private int runs;
+    final SharedStore store;
 
     /** Number of classes, one nested in the other, whose tests are being performed. */
     private final AtomicInteger classes = new AtomicInteger();
 
     private Ordeal(Deployment deployment) {
-        if (deployment.nodes().isEmpty()) {
-            throw new IllegalArgumentException("a store has at least one node");
-        }
-        this.deployment = deployment;
+        this.store = new SharedStore(deployment);
     }
 
     /** Makes the container of a node. */
@@ -102,25 +80,27 @@ public final class Ordeal
     /** Takes containers that have not been started: without {@code @Container}, since faults need a start of their own. */
     public static Ordeal of(GenericContainer<?>... nodes) {
         Iterator<GenericContainer<?>> given = List.of(nodes).iterator();
-        return new Ordeal(new ContainerDeployment(each(nodes.length, (_, _) -> given.next()), false));
+        return new Ordeal(
+                new ContainerDeployment(RoleNodes.makeEqual(nodes.length, (_, _) -> given.next()), Roles.NONE, false));
     }
 
     /** Makes nodes {@code n1}, {@code n2} and so on in a network of their own. */
     public static Ordeal nodes(int count, NodeFactory factory) {
-        return new Ordeal(new ContainerDeployment(each(count, factory::node), true));
+        return new Ordeal(new ContainerDeployment(
+                RoleNodes.makeEqual(count, (name, nodes) -> factory.node(name, nodes.others())), Roles.NONE, true));
     }
 
-    /** @param factory takes the name of a node and those of the others */
-    private static <N> SortedMap<NodeName, N> each(int count, BiFunction<String, List<String>, N> factory) {
-        List<String> names =
-                IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
-        var nodes = new TreeMap<NodeName, N>();
-        for (String name : names) {
-            List<String> others =
-                    names.stream().filter(other -> !other.equals(name)).toList();
-            nodes.put(new NodeName(name), factory.apply(name, others));
-        }
-        return nodes;
+    /** Makes nodes with roles in a network of their own. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public static Ordeal nodes(RoleNodes<GenericContainer<?>>... roles) {
+        List<RoleNodes<GenericContainer<?>>> all = List.of(roles);
+        return new Ordeal(new ContainerDeployment(RoleNodes.make(all), RoleNodes.roles(all), true));
+    }
+
+    /** Describes the nodes of a role. A single node has the name of its role; several are {@code name-1}, {@code name-2} and so on. */
+    public static <N> RoleNodes<N> role(String name, int count, RoleNodes.Factory<N> factory) {
+        return new RoleNodes<>(Role.of(Roles.requireName(name), count), factory);
     }
 
     /** Describes the program of a node. */
@@ -139,7 +119,74 @@ public final class Ordeal
      * repeats. The whole test runs there, on a JVM of its own.
      */
     public static Ordeal processes(int count, ProgramFactory factory) {
-        return new Ordeal(new ProgramDeployment(each(count, factory::program)));
+        return new Ordeal(new ProgramDeployment(
+                RoleNodes.makeEqual(count, (name, nodes) -> factory.program(name, nodes.others())), Roles.NONE));
+    }
+
+    /** Runs Java programs with roles in a simulation. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public static Ordeal processes(RoleNodes<Program>... roles) {
+        List<RoleNodes<Program>> all = List.of(roles);
+        return new Ordeal(new ProgramDeployment(RoleNodes.make(all), RoleNodes.roles(all)));
+    }
+
+    /** Lets clients connect only to these roles and nodes. Without this, all nodes serve clients. */
+    public Ordeal serving(String... names) {
+        return set("serving", () -> store.settings.serve(List.of(names)));
+    }
+
+    /** Keeps all faults away from these roles and nodes. */
+    public Ordeal sparing(String... names) {
+        return set("sparing", () -> store.settings.spare(List.of(names)));
+    }
+
+    /** Sets how many nodes of a role the store needs to serve clients; default: a majority. */
+    public Ordeal needs(String role, int nodes) {
+        return set("needs", () -> store.settings.need(role, nodes));
+    }
+
+    /** Makes one role of several roles and nodes, such as the services {@code primary} and {@code replica}. */
+    public Ordeal group(String role, String... names) {
+        return set("group", () -> store.settings.group(role, List.of(names)));
+    }
+
+    /** Sets how long the store may take to replace a lost node. It decides the limit of an outage, and the length of the long fault. */
+    public Ordeal failover(Duration limit) {
+        if (!limit.isPositive()) {
+            throw new IllegalArgumentException("failover(…) must be above 0, not " + limit);
+        }
+        return set("failover", () -> store.failover(limit));
+    }
+
+    /** Prepares a store for its clients. */
+    @FunctionalInterface
+    public interface SetUp {
+
+        /** @param store has the running {@linkplain Ordeal#node nodes} */
+        void run(Ordeal store) throws Exception;
+    }
+
+    /** Adds a step that runs once, when all nodes have started. If it throws, the store has not started. */
+    public Ordeal setUp(SetUp step) {
+        return set(
+                "setUp",
+                () -> store.addSetUp(() -> {
+                    step.run(this);
+                    return this;
+                }));
+    }
+
+    private Ordeal set(String method, Runnable change) {
+        store.requireNotStarted(method);
+        change.run();
+        return this;
+    }
+
+    /** Returns the node with this name, or the first node of this role. Starts the nodes, unless they are running. */
+    public GenericContainer<?> node(String name) {
+        store.requireStarted();
+        return store.node(store.resolve("node", name).getFirst());
     }
 
     /**
@@ -217,42 +264,7 @@ public final class Ordeal
 
     /** Starts the nodes, unless they are running. */
     void start() {
-        NodeNameResolver.use(deployment);
-        locked(deployment::start);
-    }
-
-    private void locked(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** @param run takes its number; no other run disturbs it */
-    Run exclusively(IntFunction<Run> run) {
-        try {
-            lock.lockInterruptibly();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            String why = "It waited for another run on the same containers.";
-            test().ifPresent(test -> unfinished.put(test, why));
-            throw new AssertionError("The test was interrupted. " + why, e);
-        }
-        try {
-            start();
-            Optional<UnfinishedRun> expected = test().map(test -> new UnfinishedRun(BuildEnvironment.store(), test));
-            expected.ifPresent(deployment::expect);
-            try {
-                return run.apply(++runs);
-            } catch (RuntimeException | AssertionError e) {
-                expected.ifPresent(begun -> Uninterrupted.run(() -> unfinished.put(begun.test(), begun.explain(e))));
-                throw e;
-            }
-        } finally {
-            lock.unlock();
-        }
+        store.start();
     }
 
     /** Returns the test that this thread performs; empty outside of JUnit. */
@@ -274,20 +286,6 @@ public final class Ordeal
         start();
     }
 
-    GenericContainer<?> node(NodeName name) {
-        return Objects.requireNonNull(deployment.nodes().get(name));
-    }
-
-    /** Returns the node that {@code servedBy} has named. */
-    NodeName named(String name) {
-        var node = new NodeName(name);
-        if (!deployment.nodes().containsKey(node)) {
-            throw new IllegalArgumentException("servedBy must name one of %s, not %s"
-                    .formatted(deployment.nodes().keySet(), name));
-        }
-        return node;
-    }
-
     /** Tells that this thread, and those that it starts, perform a test. */
     static void begin(UserTest test) {
         TEST.set(test);
@@ -298,7 +296,7 @@ public final class Ordeal
     public void interceptTestMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        deployment.perform(test().orElseThrow(), method.getArguments(), invocation);
+        store.deployment.perform(test().orElseThrow(), method.getArguments(), invocation);
     }
 
     /** Such a method is called several times. */
@@ -315,7 +313,7 @@ public final class Ordeal
     public void interceptBeforeAllMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        deployment.performAround(invocation);
+        store.deployment.performAround(invocation);
     }
 
     @Override
@@ -323,7 +321,7 @@ public final class Ordeal
     public void interceptBeforeEachMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        deployment.performAround(invocation);
+        store.deployment.performAround(invocation);
     }
 
     @Override
@@ -331,7 +329,7 @@ public final class Ordeal
     public void interceptAfterEachMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        deployment.performAround(invocation);
+        store.deployment.performAround(invocation);
     }
 
     @Override
@@ -339,26 +337,20 @@ public final class Ordeal
     public void interceptAfterAllMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        deployment.performAround(invocation);
+        store.deployment.performAround(invocation);
     }
 
     /** Says what became of the run of a test that has timed out. */
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
         Optional<String> outcome =
-                thrown instanceof TimeoutException ? test().flatMap(this::outcome) : Optional.empty();
+                thrown instanceof TimeoutException ? test().flatMap(store::outcome) : Optional.empty();
         if (outcome.isPresent()) {
             var explained = new TimeoutException(thrown.getMessage() + ". " + outcome.get());
             explained.initCause(thrown);
             throw explained;
         }
         throw thrown;
-    }
-
-    /** Waits for the end of the run, which may have a thread of its own. */
-    private Optional<String> outcome(UserTest test) {
-        locked(() -> {});
-        return Optional.ofNullable(unfinished.remove(test));
     }
 
     @Override
@@ -379,6 +371,6 @@ public final class Ordeal
     /** Ends the nodes, and removes their containers. */
     @Override
     public void close() {
-        locked(deployment::close);
+        store.close();
     }
 }

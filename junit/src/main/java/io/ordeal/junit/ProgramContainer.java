@@ -22,6 +22,11 @@ final class ProgramContainer extends GenericContainer<ProgramContainer> {
     }
 
     @Override
+    public List<String> getNetworkAliases() {
+        return List.of(name);
+    }
+
+    @Override
     public Integer getMappedPort(int port) {
         return port;
     }

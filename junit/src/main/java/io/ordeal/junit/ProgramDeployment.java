@@ -8,6 +8,7 @@ import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -21,10 +22,12 @@ final class ProgramDeployment implements Deployment {
 
     private final SortedMap<NodeName, GenericContainer<?>> nodes = new TreeMap<>();
     private final SortedMap<NodeName, Program> programs;
+    private final Roles declared;
     private @Nullable ProgramNodes running;
 
-    ProgramDeployment(SortedMap<NodeName, Program> programs) {
+    ProgramDeployment(SortedMap<NodeName, Program> programs, Roles declared) {
         this.programs = programs;
+        this.declared = declared;
         programs.forEach((name, program) -> nodes.put(name, new ProgramContainer(name.value(), program.ports())));
     }
 
@@ -39,10 +42,17 @@ final class ProgramDeployment implements Deployment {
     }
 
     @Override
-    public void start() {
-        if (running == null && ProgramSimulation.isRunning()) {
+    public Roles start(RoleSettings settings) {
+        Roles roles = settings.applyTo(declared, nodes.size());
+        if (ProgramSimulation.isRunning()) {
             running = ProgramNodes.start(programs);
         }
+        return roles;
+    }
+
+    @Override
+    public boolean isHere() {
+        return running != null;
     }
 
     @Override

@@ -5,9 +5,7 @@ import io.ordeal.harness.cluster.OpenCluster;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.real.BlockingClients;
-import io.ordeal.harness.real.LeaderObserver;
 import io.ordeal.harness.real.ProcessTracker;
 import io.ordeal.harness.real.RealTimeline;
 import io.ordeal.harness.runner.Runner;
@@ -20,7 +18,6 @@ import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
-import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,9 +28,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A test of a store: what its clients do, under which faults, and for how long.
@@ -50,7 +47,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     /** How long a node may take until it accepts clients, and a store until it serves the first. Longer runs would be in vain. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(20);
 
-    private final Ordeal ordeal;
+    private final SharedStore store;
     private final Ordeal.Connector<C> connector;
 
     /** A test says itself whether it requires availability. */
@@ -59,16 +56,16 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     private Optional<List<FaultPackage>> faults = Optional.empty();
     private final List<FaultPackage> damage = new ArrayList<>();
     private Optional<Schedule> schedule = Optional.empty();
-    private Registers.@Nullable Leads leads;
-    private Registers.@Nullable Server server;
+    private final NodeQuestions questions;
     private Optional<Long> seed = BuildEnvironment.seed();
     private boolean powerFailures;
     private Duration timeout = Duration.ofSeconds(2);
     private Predicate<Exception> refusal = _ -> false;
 
     StoreTest(Ordeal ordeal, Ordeal.Connector<C> connector) {
-        this.ordeal = ordeal;
+        this.store = ordeal.store;
         this.connector = connector;
+        this.questions = new NodeQuestions(store);
     }
 
     @SuppressWarnings("unchecked") // T is the class of this.
@@ -144,7 +141,13 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
      * {@link #servedBy} names, or else a node at random.
      */
     public T leader(Registers.Leads question) {
-        leads = question;
+        questions.leader(Optional.empty(), question);
+        return self();
+    }
+
+    /** Says whether a node leads, and asks only the nodes of this role. They need not serve clients. */
+    public T leader(String role, Registers.Leads question) {
+        questions.leader(Optional.of(role), question);
         return self();
     }
 
@@ -153,7 +156,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
      * client connects. Without this, each node serves clients.
      */
     public T servedBy(Registers.Server finder) {
-        server = finder;
+        questions.servedBy(finder);
         return self();
     }
 
@@ -205,30 +208,21 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
 
     /** @throws IllegalStateException if the containers cannot have these faults */
     final Run perform(Duration time, Workload workload) {
-        return ordeal.exclusively(number -> {
-            BlockingClients.Opening<C> opening = name -> connector.connect(ordeal.node(name));
+        return store.exclusively(number -> {
+            BlockingClients.Opening<C> opening = name -> connector.connect(store.node(name));
             var timeline = new RealTimeline();
             Duration patience = timeout.multipliedBy(3).dividedBy(4);
             var connections =
-                    new BlockingClients<>(opening, this::server, calls("-" + number, refusal), timeline, patience);
-            var cluster = new ProcessTracker(ordeal.deployment.attach(timeline), connections);
-            var ready = new ClientReadiness(observed(cluster), ordeal.damaged, node -> opening.open(server(node)));
+                    new BlockingClients<>(opening, questions::server, calls("-" + number, refusal), timeline, patience);
+            UnaryOperator<Cluster> withLeaders = questions.leaderObserver();
+            var cluster = new ProcessTracker(store.deployment.attach(timeline), connections);
+            var ready = new ClientReadiness(
+                    withLeaders.apply(cluster),
+                    store.roles(),
+                    store.damaged,
+                    node -> opening.open(questions.server(node)));
             return run(time, workload, ready, connections);
         });
-    }
-
-    /** Returns the node that serves the clients of another one. */
-    private NodeName server(NodeName node) throws Exception {
-        return server == null ? node : ordeal.named(server.of(ordeal.node(node)));
-    }
-
-    /** Without a question of its own, the node that serves the clients of others counts as their leader. */
-    private Cluster observed(Cluster cluster) {
-        Registers.Leads question = leads;
-        if (question != null) {
-            return new LeaderObserver(cluster, node -> question.leads(ordeal.node(node)));
-        }
-        return server == null ? cluster : new LeaderObserver(cluster, node -> node.equals(server(node)));
     }
 
     /** Closes the cluster if it cannot have the faults of this test, if a setting is not valid, or if clients cannot connect. */
@@ -236,12 +230,19 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
         try {
             TestPlan complete = plan(time, workload, cluster);
             Kills.set(complete, cluster);
-            BuildEnvironment.keepLogsIfFails(
-                    complete, ordeal.deployment.nodes(), () -> connections.openFirst(cluster.nodes(), FIRST_ANSWER));
+            connect(complete, cluster, connections);
             return complete;
         } catch (RuntimeException | Error e) {
             cluster.close();
             throw e;
+        }
+    }
+
+    private void connect(TestPlan complete, Cluster cluster, BlockingClients<C> connections) {
+        try {
+            connections.openFirst(complete.roles().servingAmong(cluster.nodes()), FIRST_ANSWER);
+        } catch (IllegalStateException failure) {
+            throw BuildEnvironment.withLogs(failure, complete, store.deployment::keepLogs);
         }
     }
 
@@ -250,9 +251,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             throw new InvalidPlanException(
                     "a schedule replaces damaging(…); write the damage into it, such as '2s damage one flip *.log; 5s repair-disks'");
         }
-        TestPlan drawn = plan.cluster(ordeal.deployment.kind())
-                .system(Ordeal.test().map(UserTest::toString).orElse("containers"))
-                .nodes(cluster.nodes().size())
+        TestPlan drawn = store.describe(plan)
                 .workload(workload.name())
                 .timeLimit(time)
                 .opTimeout(timeout)
@@ -327,11 +326,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             TestPlan complete = prepare(time, workload, cluster, connections);
             var runner = new Runner(BuildEnvironment.store(), _ -> {}, () -> connections.haveNeverWorked(FIRST_ANSWER));
             Function<Path, OpenCluster> open = folder -> new OpenCluster(
-                    cluster,
-                    _ -> connections,
-                    List::of,
-                    System::nanoTime,
-                    () -> BuildEnvironment.keepLogs(ordeal.deployment.nodes(), folder));
+                    cluster, _ -> connections, List::of, System::nanoTime, () -> store.deployment.keepLogs(folder));
             return new Run(runner.run(complete, workload, open), connections.firstFailure());
         } catch (InvalidPlanException e) {
             throw new IllegalStateException(e.getMessage(), e);

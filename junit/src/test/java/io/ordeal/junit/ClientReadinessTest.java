@@ -10,6 +10,7 @@ import io.ordeal.nemesis.fault.DamagedMinority;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeSet;
@@ -41,7 +42,7 @@ class ClientReadinessTest {
     void nodeIsReadyWhenAClientConnects() {
         var attempts = new AtomicInteger();
         var seen = new AtomicReference<FaultEvidence>();
-        var cluster = new ClientReadiness(new Started(), new DamagedMinority(), node -> {
+        var cluster = new ClientReadiness(new Started(), Roles.NONE, new DamagedMinority(), node -> {
             if (node.equals(N2) && attempts.incrementAndGet() < 3) {
                 throw new IOException("the database system is starting up");
             }

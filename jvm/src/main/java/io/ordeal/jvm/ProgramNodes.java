@@ -1,5 +1,6 @@
 package io.ordeal.jvm;
 
+import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.nemesis.cluster.Cluster;
@@ -67,6 +68,11 @@ public final class ProgramNodes {
     }
 
     private void checkIsFree(NodeName node, Program program) {
+        if (List.of(LeadingMethod.HOST, "localhost").contains(node.value())) {
+            throw new IllegalStateException(
+                    "a simulated node cannot have the name %s, which the simulation uses itself; rename its role"
+                            .formatted(node));
+        }
         if (program.ports().stream().anyMatch(port -> simulation.network().accepts(node.value(), port))) {
             throw new IllegalStateException(
                     "there is another node %s; a test can use one simulated cluster".formatted(node));

@@ -3,6 +3,7 @@ package io.ordeal.docker.cluster;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
+import io.ordeal.docker.engine.Parallel;
 import io.ordeal.docker.fault.ContainerTraps;
 import io.ordeal.docker.fault.Injector;
 import io.ordeal.docker.fault.NetworkFaults;
@@ -144,8 +145,7 @@ public final class AttachedCluster implements Cluster {
     public Optional<String> refusal(Fault fault) {
         return switch (fault) {
             case Fault.SkewClocks _ -> hostRefusal(fault, node -> node.clock().problem());
-            case Fault.FailDisks(var _, DiskFault.FileDamage _) ->
-                nodes.firstEntry().getValue().damageProblem();
+            case Fault.FailDisks(var _, DiskFault.FileDamage _) -> problemOfAll(ContainerNode::damageProblem);
             case Fault.FailDisks(var _, DiskFault disk) ->
                 hostRefusal(fault, node -> node.disk().problem())
                         .or(() -> disk instanceof DiskFault.Lasting
@@ -178,13 +178,19 @@ public final class AttachedCluster implements Cluster {
 
     @Override
     public Optional<String> setKills(KillMode mode) {
-        return NodeDisk.setKills(nodes.values(), mode);
+        return NodeDisk.setKills(nodes.values(), mode)
+                .flatMap(_ -> problemOfAll(node -> node.disk().problem()));
     }
 
-    /** Returns why a fault cannot be injected here; the answer is the same for all nodes. */
+    /** Returns why no node can have a fault of this kind. */
     private Optional<String> hostRefusal(Fault fault, Function<ContainerNode, Optional<String>> problem) {
-        return hostRefusals.computeIfAbsent(
-                fault.getClass(), _ -> problem.apply(nodes.firstEntry().getValue()));
+        return hostRefusals.computeIfAbsent(fault.getClass(), _ -> problemOfAll(problem));
+    }
+
+    /** Returns the problem of the first node, if all nodes have one. They may have different images. */
+    private Optional<String> problemOfAll(Function<ContainerNode, Optional<String>> problem) {
+        List<Optional<String>> problems = Parallel.map(nodes.values(), problem);
+        return problems.contains(Optional.<String>empty()) ? Optional.empty() : problems.getFirst();
     }
 
     private Optional<String> networkRefusal(Fault fault, Function<ContainerNode, Optional<String>> problem) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeadingMethod {
 
-    private static final String HOST = "test";
+    /** The name of the host on which the method runs. */
+    public static final String HOST = "test";
 
     private final String type;
     private final String name;

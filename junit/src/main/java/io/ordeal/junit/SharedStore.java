@@ -1,0 +1,181 @@
+package io.ordeal.junit;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.UserTest;
+import io.ordeal.harness.real.Uninterrupted;
+import io.ordeal.nemesis.fault.DamagedMinority;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntFunction;
+import org.testcontainers.containers.GenericContainer;
+
+/** The store that the runs of an {@link Ordeal} share. It starts and is set up once, and has one run at a time. */
+final class SharedStore {
+
+    final Deployment deployment;
+    final RoleSettings settings = new RoleSettings();
+
+    /** Damage outlives the run that has done it. */
+    final DamagedMinority damaged = new DamagedMinority();
+
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** What became of runs that did not end, by test. */
+    private final Map<UserTest, String> unfinished = new ConcurrentHashMap<>();
+
+    private final List<Callable<?>> setUp = new ArrayList<>();
+    private Duration failover = Duration.ZERO;
+    private volatile Roles roles = Roles.NONE;
+    private volatile boolean isStarted;
+    private int runs;
+
+    SharedStore(Deployment deployment) {
+        this.deployment = deployment;
+    }
+
+    /** @throws IllegalStateException if it is too late for this method of the API */
+    void requireNotStarted(String method) {
+        if (isStarted) {
+            throw new IllegalStateException(
+                    method + "(…) comes too late, since the nodes have started. Call it where the field is declared.");
+        }
+    }
+
+    void addSetUp(Callable<?> step) {
+        setUp.add(step);
+    }
+
+    void failover(Duration limit) {
+        failover = limit;
+    }
+
+    /** Returns the roles of the running nodes. */
+    Roles roles() {
+        return roles;
+    }
+
+    /** Puts into a plan what all runs on this store have in common. */
+    TestPlan.Builder describe(TestPlan.Builder plan) {
+        return plan.cluster(deployment.kind())
+                .system(BuildEnvironment.system())
+                .nodes(deployment.nodes().size())
+                .roles(roles)
+                .failover(failover);
+    }
+
+    GenericContainer<?> node(NodeName name) {
+        return Objects.requireNonNull(deployment.nodes().get(name), () -> "there is no node " + name);
+    }
+
+    /**
+     * Returns the nodes that the name of a node or a role stands for.
+     *
+     * @param method of the API that was given the name
+     */
+    List<NodeName> resolve(String method, String name) {
+        Roles known = roles.equals(Roles.NONE)
+                ? Roles.of(List.of(RoleSettings.equalNodes(deployment.nodes().size())))
+                : roles;
+        return RoleSettings.inMethod(method, () -> known.resolve(List.of(name)));
+    }
+
+    /** Starts the nodes and sets them up, unless they are running. */
+    void start() {
+        NodeNameResolver.use(deployment);
+        locked(() -> {
+            if (!isStarted) {
+                roles = deployment.start(settings);
+                isStarted = true;
+                if (deployment.isHere()) {
+                    setUp();
+                }
+            }
+        });
+    }
+
+    /** Starts the nodes if they are not running. If they are, it does not wait for a run, whose clients may be the callers. */
+    void requireStarted() {
+        if (!isStarted) {
+            start();
+        }
+    }
+
+    /** A store that is half set up is of no use, so a failure ends its nodes. */
+    private void setUp() {
+        for (Callable<?> step : setUp) {
+            try {
+                step.call();
+            } catch (Exception | AssertionError e) {
+                if (e instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
+                try {
+                    throw BuildEnvironment.withLogs(
+                            new IllegalStateException("setUp(…) failed: " + e, e),
+                            describe(TestPlan.builder().faults(List.of())).build(),
+                            deployment::keepLogs);
+                } finally {
+                    Uninterrupted.run(this::close);
+                }
+            }
+        }
+    }
+
+    private void locked(Runnable work) {
+        lock.lock();
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** @param run takes its number; no other run disturbs it */
+    Run exclusively(IntFunction<Run> run) {
+        try {
+            lock.lockInterruptibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            String why = "It waited for another run on the same containers.";
+            Ordeal.test().ifPresent(test -> unfinished.put(test, why));
+            throw new AssertionError("The test was interrupted. " + why, e);
+        }
+        try {
+            start();
+            Optional<UnfinishedRun> expected =
+                    Ordeal.test().map(test -> new UnfinishedRun(BuildEnvironment.store(), test));
+            expected.ifPresent(deployment::expect);
+            try {
+                return run.apply(++runs);
+            } catch (RuntimeException | AssertionError e) {
+                expected.ifPresent(begun -> Uninterrupted.run(() -> unfinished.put(begun.test(), begun.explain(e))));
+                throw e;
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns what became of a run that did not end. Waits for the run, which may have a thread of its own. */
+    Optional<String> outcome(UserTest test) {
+        locked(() -> {});
+        return Optional.ofNullable(unfinished.remove(test));
+    }
+
+    /** Ends the nodes. */
+    void close() {
+        locked(() -> {
+            isStarted = false;
+            deployment.close();
+        });
+    }
+}
