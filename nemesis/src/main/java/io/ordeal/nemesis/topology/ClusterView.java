@@ -1,7 +1,9 @@
 package io.ordeal.nemesis.topology;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,13 +15,17 @@ import java.util.TreeSet;
  * @param down nodes without a running process
  * @param paused nodes whose process is paused
  * @param upgradable running nodes that can get another version
+ * @param withoutDisk nodes that have no data folder, and so get no faults of disks
+ * @param roles of the nodes; the nemesis adds them from its plan
  */
 public record ClusterView(
         List<NodeName> nodes,
         List<NodeName> leaders,
         SortedSet<NodeName> down,
         SortedSet<NodeName> paused,
-        SortedSet<NodeName> upgradable) {
+        SortedSet<NodeName> upgradable,
+        SortedSet<NodeName> withoutDisk,
+        Roles roles) {
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -27,16 +33,41 @@ public record ClusterView(
         down = Collections.unmodifiableSortedSet(new TreeSet<>(down));
         paused = Collections.unmodifiableSortedSet(new TreeSet<>(paused));
         upgradable = Collections.unmodifiableSortedSet(new TreeSet<>(upgradable));
+        withoutDisk = Collections.unmodifiableSortedSet(new TreeSet<>(withoutDisk));
     }
 
     /** The state of a cluster whose nodes have a single version. */
     public ClusterView(
             List<NodeName> nodes, List<NodeName> leaders, SortedSet<NodeName> down, SortedSet<NodeName> paused) {
-        this(nodes, leaders, down, paused, Collections.emptySortedSet());
+        this(nodes, leaders, down, paused, Collections.emptySortedSet(), Collections.emptySortedSet(), Roles.NONE);
     }
 
     public ClusterView withUpgradable(SortedSet<NodeName> others) {
-        return new ClusterView(nodes, leaders, down, paused, others);
+        return new ClusterView(nodes, leaders, down, paused, others, withoutDisk, roles);
+    }
+
+    /** Returns this view with the nodes that have no data folder. */
+    public ClusterView withoutDisk(Collection<NodeName> stateless) {
+        return new ClusterView(nodes, leaders, down, paused, upgradable, new TreeSet<>(stateless), roles);
+    }
+
+    public ClusterView withLeaders(List<NodeName> found) {
+        return new ClusterView(nodes, found, down, paused, upgradable, withoutDisk, roles);
+    }
+
+    public ClusterView withRoles(Roles ofNodes) {
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, ofNodes);
+    }
+
+    public boolean hasRoles() {
+        return !roles.all().isEmpty();
+    }
+
+    /** Returns the nodes that a role has now. */
+    public List<NodeName> nodesOf(Role role) {
+        return nodes.stream()
+                .filter(node -> roles.roleOf(node).equals(Optional.of(role)))
+                .toList();
     }
 
     /** Returns the size of the smallest majority. */
