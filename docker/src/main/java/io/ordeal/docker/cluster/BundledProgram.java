@@ -25,7 +25,7 @@ final class BundledProgram {
      * @param client address on which this machine reaches the client port
      */
     static NodeFactory.Program create(
-            SystemUnderTest system, NodeFactory.Pod pod, List<String> command, InetSocketAddress client) {
+            SystemUnderTest system, Pods.Pod pod, List<String> command, InetSocketAddress client) {
         Shell shell = pod.shell();
         Shell.Result missing = shell.run("cat %s/missing".formatted(Init.FOLDER));
         var init = new Init(shell, Optional.of(missing.text()).filter(_ -> missing.ok()));

@@ -12,8 +12,13 @@ import io.ordeal.docker.http.HttpWire;
 import io.ordeal.docker.image.ImageBuild;
 import io.ordeal.docker.image.OtherImages;
 import io.ordeal.docker.image.SidecarImage;
+import io.ordeal.docker.node.ContainerCommand;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
+import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.NodeAccess;
+import io.ordeal.docker.system.NodeAccess.CommandResult;
+import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.nemesis.cluster.CrashPointTraps;
@@ -22,6 +27,8 @@ import io.ordeal.nemesis.cluster.NodeMonitor;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Wire;
+import io.ordeal.nemesis.cluster.Wire.Call;
+import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
@@ -32,6 +39,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +52,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A cluster of containers on the machine of a Docker engine, in a network of its own. */
-public final class DockerCluster implements HttpCluster {
+public final class DockerCluster implements HttpCluster, NodeAccess {
 
     /** Time limit for a membership change; containers share processors, and new nodes start slowly. */
     private static final Duration CHANGE = Duration.ofSeconds(45);
@@ -79,6 +88,7 @@ public final class DockerCluster implements HttpCluster {
     private final RunLock run;
     private final Timeline timeline;
     private final SortedMap<NodeName, ContainerNode> nodes;
+    private final NodeFactory factory;
     private final RollingUpgrade versions;
     private final Injector injector;
     private final Map<Class<?>, Optional<String>> hostRefusals = new ConcurrentHashMap<>();
@@ -86,16 +96,29 @@ public final class DockerCluster implements HttpCluster {
     private final ExecutorService injections = oneAtATime();
     private final ExecutorService changes = oneAtATime();
 
-    private DockerCluster(Engine engine, Setup setup, RunLock run, Timeline timeline, NodeFactory factory) {
+    private DockerCluster(
+            Engine engine,
+            Setup setup,
+            RunLock run,
+            Timeline timeline,
+            NodeFactory factory,
+            Consumer<String> progress) {
         this.engine = engine;
         this.setup = setup;
         this.run = run;
         this.timeline = timeline;
-        this.nodes = new ConcurrentSkipListMap<>(factory.launch(setup.nodes()));
+        this.factory = factory;
+        this.nodes = new ConcurrentSkipListMap<>(
+                setup.system() instanceof ServiceSystem services
+                        ? factory.make(services, progress)
+                        : factory.launch(setup.nodes()));
         var hosts = new DockerHostProvisioner(nodes, factory, setup.logs());
         boolean canDowngrade = setup.system() instanceof OtherImage other && other.canDowngrade();
         this.versions = new RollingUpgrade(nodes, factory, canDowngrade, setup.logs());
         this.injector = new Injector(nodes, new MembershipNemesis(hosts, CHANGE), versions::change);
+        if (setup.system() instanceof ServiceSystem services) {
+            injector.retryStarts(node -> services.serviceOf(node).mayNeedOthers());
+        }
     }
 
     /**
@@ -121,13 +144,13 @@ public final class DockerCluster implements HttpCluster {
         long began = System.nanoTime();
         DockerCluster cluster;
         try {
-            cluster = new DockerCluster(engine, setup, run, timeline, factory);
+            cluster = new DockerCluster(engine, setup, run, timeline, factory, progress);
         } catch (RuntimeException e) {
             remove(engine, run);
             throw e;
         }
         try {
-            Optional<NodeName> leader = factory.awaitReady(cluster.nodes, progress);
+            Optional<NodeName> leader = cluster.awaitReady(progress);
             progress.accept("%s, %s s after the first container was made"
                     .formatted(
                             leader.map(name -> name + " leads").orElse("all nodes are ready"),
@@ -140,11 +163,24 @@ public final class DockerCluster implements HttpCluster {
         }
     }
 
+    /** Returns the leader, if nodes report one. */
+    private Optional<NodeName> awaitReady(Consumer<String> progress) {
+        if (setup.system() instanceof ServiceSystem services) {
+            new ServiceStart(services, factory, nodes, setup.logs(), progress).perform();
+            return ClusterObserver.leaders(nodes.values()).stream().findFirst();
+        }
+        return new EqualStart(setup.system()).awaitReady(nodes, progress);
+    }
+
+    private boolean hasRoles() {
+        return setup.system() instanceof ServiceSystem;
+    }
+
     /** Returns how a node has ended, if another attempt without init is worthwhile. Only the last attempt keeps its logs. */
     private Optional<String> closeAfterFailedStart() {
         Optional<String> end = Optional.empty();
         try {
-            if (setup.system() instanceof OtherImage) {
+            if (setup.system() instanceof OtherImage && !hasRoles()) {
                 end = StartFailure.endUnderInit(nodes.values());
             }
             return end;
@@ -153,13 +189,15 @@ public final class DockerCluster implements HttpCluster {
         }
     }
 
-    /** Provides the images of a system's nodes if they are missing, one for each version, and returns their names. */
+    /** Provides the images of a system's nodes if they are missing, one for each version or service, and returns their names. */
     public static List<String> images(Engine engine, SystemUnderTest system, Consumer<String> progress) {
-        return system instanceof OtherImage other
-                ? other.images().stream()
-                        .map(image -> OtherImages.provide(engine, image, progress))
-                        .toList()
-                : List.of(image(engine, system, progress));
+        if (!(system instanceof OtherImage other)) {
+            return List.of(image(engine, system, progress));
+        }
+        var provided = new HashMap<ImageSource, String>();
+        return other.images().stream()
+                .map(image -> provided.computeIfAbsent(image, _ -> OtherImages.provide(engine, image, progress)))
+                .toList();
     }
 
     /** Provides the image of a system that Ordeal brings with it. */
@@ -203,6 +241,32 @@ public final class DockerCluster implements HttpCluster {
         return node(node).client();
     }
 
+    @Override
+    public InetSocketAddress address(NodeName name, int port) {
+        ContainerNode node = node(name);
+        return port == node.member().clientPort() ? node.client() : factory.address(node.member(), node.pod(), port);
+    }
+
+    @Override
+    public String host(NodeName node) {
+        return node(node).member().host();
+    }
+
+    @Override
+    public Optional<NodeName> nodeAt(String host) {
+        List<NodeName> found = nodes.values().stream()
+                .filter(node -> node.member().host().equals(host)
+                        || factory.names(node.name()).stream().anyMatch(host::equalsIgnoreCase))
+                .map(ContainerNode::name)
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    @Override
+    public CommandResult run(NodeName node, List<String> command, Duration timeout) {
+        return ContainerCommand.run(node(node), command, timeout);
+    }
+
     String runId() {
         return run.id();
     }
@@ -236,7 +300,7 @@ public final class DockerCluster implements HttpCluster {
     @Override
     public Optional<String> refusal(Fault fault) {
         if (fault instanceof Fault.FailDisks(var _, DiskFault.FileDamage _)) {
-            return any().damageProblem();
+            return problem(ContainerNode::damageProblem);
         }
         return setup.system()
                 .refusal(fault)
@@ -256,17 +320,19 @@ public final class DockerCluster implements HttpCluster {
 
     @Override
     public Optional<String> setKills(KillMode mode) {
-        return NodeDisk.setKills(nodes.values(), mode);
+        Optional<String> refusal = NodeDisk.setKills(nodes.values(), mode);
+        return hasRoles() ? refusal.flatMap(_ -> problem(node -> node.disk().problem())) : refusal;
     }
 
     /** Returns why this machine cannot inject a fault that the system supports; the answer is the same for all of its kind. */
     private Optional<String> hostRefusal(Fault fault) {
         return switch (fault) {
             case Fault.Partition _ -> any().filter().problem();
-            case Fault.SkewClocks _ -> any().clock().problem();
+            case Fault.SkewClocks _ -> problem(node -> node.clock().problem());
             case Fault.Impair _ -> any().emulator().problem();
             case Fault.Disconnect _ -> NetworkFaults.disconnectProblem(any().shell());
-            case Fault.FailDisks _, Fault.CrashPointAmbush _ -> any().disk().problem();
+            case Fault.FailDisks _, Fault.CrashPointAmbush _ ->
+                problem(node -> node.disk().problem());
             case Fault.Upgrade _ -> versions.problem();
             case Fault.Heal _,
                     Fault.Calm _,
@@ -288,7 +354,17 @@ public final class DockerCluster implements HttpCluster {
         };
     }
 
-    /** Returns the first node; all have the same image and kernel. */
+    /** Returns why no node can have a fault. One of equal nodes speaks for all. */
+    private Optional<String> problem(Function<ContainerNode, Optional<String>> ofNode) {
+        if (!hasRoles()) {
+            return ofNode.apply(any());
+        }
+        return Parallel.map(nodes.values(), ofNode).contains(Optional.<String>empty())
+                ? Optional.empty()
+                : ofNode.apply(any()).map(why -> "no node can have this fault; at %s, %s".formatted(any().name(), why));
+    }
+
+    /** Returns the first node; all have the same tools and kernel. */
     private ContainerNode any() {
         return nodes.firstEntry().getValue();
     }

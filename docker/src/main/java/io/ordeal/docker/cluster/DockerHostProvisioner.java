@@ -33,7 +33,7 @@ final class DockerHostProvisioner implements HostProvisioner {
     private final SortedMap<NodeName, ContainerNode> nodes;
     private final NodeFactory factory;
     private final Path logs;
-    private final Map<NodeName, NodeFactory.Pod> prepared = new TreeMap<>();
+    private final Map<NodeName, Pods.Pod> prepared = new TreeMap<>();
     private final Map<NodeName, ContainerNode> joining = new TreeMap<>();
     private int made;
 
@@ -86,7 +86,7 @@ final class DockerHostProvisioner implements HostProvisioner {
 
     @Override
     public String peerUrl(NodeName name) {
-        NodeFactory.Pod pod = prepared.get(name);
+        Pods.Pod pod = prepared.get(name);
         return (pod != null ? pod.member() : node(name).member()).peerUrl();
     }
 
@@ -94,13 +94,13 @@ final class DockerHostProvisioner implements HostProvisioner {
     public NodeName create() {
         made++;
         var name = new NodeName("n" + made);
-        prepared.put(name, factory.pod(name, made - 1));
+        prepared.put(name, factory.pod(name));
         return name;
     }
 
     @Override
     public void start(NodeName newcomer, String id, List<String> peerUrls) {
-        NodeFactory.Pod pod = prepared.get(newcomer);
+        Pods.Pod pod = prepared.get(newcomer);
         if (pod == null) {
             throw new DockerProblem("nothing is prepared for " + newcomer);
         }
@@ -113,7 +113,7 @@ final class DockerHostProvisioner implements HostProvisioner {
     }
 
     /** A member whose container is lost gets a made-up name: others know it by its address. */
-    private NodeAddress member(String host, NodeFactory.Pod newcomer, int number) {
+    private NodeAddress member(String host, Pods.Pod newcomer, int number) {
         return nodes.values().stream()
                 .map(ContainerNode::member)
                 .filter(member -> member.host().equals(host))
@@ -153,7 +153,7 @@ final class DockerHostProvisioner implements HostProvisioner {
 
     @Override
     public void destroy(NodeName name) {
-        NodeFactory.Pod pod = prepared.remove(name);
+        Pods.Pod pod = prepared.remove(name);
         if (pod == null) {
             remove(takeOut(name));
         } else {

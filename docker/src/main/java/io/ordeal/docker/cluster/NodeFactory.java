@@ -1,59 +1,48 @@
 package io.ordeal.docker.cluster;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
+import io.ordeal.docker.cluster.Pods.Pod;
 import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.engine.Parallel;
-import io.ordeal.docker.engine.Polling;
 import io.ordeal.docker.engine.RunLock;
 import io.ordeal.docker.engine.Shell;
-import io.ordeal.docker.http.HttpConnection;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.Init;
+import io.ordeal.docker.node.ListeningProcess;
 import io.ordeal.docker.node.NetworkEmulator;
 import io.ordeal.docker.node.NodeClock;
 import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.node.NodeProcess;
 import io.ordeal.docker.node.PacketFilter;
-import io.ordeal.docker.node.ShellProcess;
 import io.ordeal.docker.node.StartPatience;
+import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.NodeAddress;
+import io.ordeal.docker.system.Service;
+import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.topology.NodeName;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Makes the containers of nodes, and waits until they are a cluster. */
+/** Makes and removes the containers of nodes. */
 final class NodeFactory {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL = Duration.ofMillis(20);
-
-    /** The state of a container takes the engine longer than a refused connection. */
-    private static final int POLLS_PER_INSPECTION = 25;
 
     private final Engine engine;
     private final RunLock run;
@@ -65,8 +54,15 @@ final class NodeFactory {
     /** The versions of a program whose image others have made; none if Ordeal brings it. */
     private final List<OtherProgram> others;
 
-    private final Optional<OtherProgram> other;
-    private Optional<ContainerNetwork> network = Optional.empty();
+    /** The program of each service, by its name; none if the nodes are equal. */
+    private final Map<String, OtherProgram> services = new TreeMap<>();
+
+    private final Optional<ServiceVolumes> volumes;
+
+    /** The nodes that this machine reaches only at published ports. */
+    private final Set<NodeName> remote = ConcurrentHashMap.newKeySet();
+
+    private Optional<Pods> pods = Optional.empty();
 
     /** @param image name of the image that was built for the system, with the tools for faults */
     NodeFactory(Engine engine, RunLock run, SystemUnderTest system, List<Shortcut> shortcuts, String image) {
@@ -74,7 +70,7 @@ final class NodeFactory {
     }
 
     /**
-     * @param images names of those in which the system runs, the first one at the beginning
+     * @param images names of those in which the system runs: of its versions, the first one at the beginning, or of its services
      * @param tools name of one with the tools for faults
      */
     NodeFactory(
@@ -90,12 +86,38 @@ final class NodeFactory {
         this.shortcuts = shortcuts;
         this.image = images.getFirst();
         this.tools = tools;
-        this.others = system instanceof SystemUnderTest.OtherImage program
+        this.others = system instanceof SystemUnderTest.OtherImage program && !(system instanceof ServiceSystem)
                 ? images.stream()
-                        .map(each -> new OtherProgram(engine, run, program, each))
+                        .map(each -> new OtherProgram(engine, run, program, each, ContainerSettings.DEFAULT))
                         .toList()
                 : List.of();
-        this.other = others.stream().findFirst();
+        this.volumes = system instanceof ServiceSystem all ? Optional.of(plan(all, images)) : Optional.empty();
+    }
+
+    private ServiceVolumes plan(ServiceSystem all, List<String> images) {
+        for (int i = 0; i < images.size(); i++) {
+            Service service = all.services().get(i);
+            services.put(
+                    service.name(),
+                    new OtherProgram(engine, run, service.program(), images.get(i), service.settings()));
+        }
+        return new ServiceVolumes(
+                engine, run, new MountPlan(all, service -> program(service).declaredVolumes()));
+    }
+
+    OtherProgram program(Service service) {
+        return Objects.requireNonNull(services.get(service.name()));
+    }
+
+    /** Returns the program with which a node begins; empty if Ordeal brings it. */
+    private Optional<OtherProgram> program(NodeName node) {
+        return system instanceof ServiceSystem all
+                ? Optional.of(program(all.serviceOf(node)))
+                : others.stream().findFirst();
+    }
+
+    private SystemUnderTest systemOf(NodeName node) {
+        return system instanceof ServiceSystem all ? all.serviceOf(node).program() : system;
     }
 
     /** Returns the versions of a program whose image others have made, the first one at the beginning. */
@@ -103,31 +125,51 @@ final class NodeFactory {
         return others;
     }
 
-    /** Makes the nodes of a new cluster, without starting their processes. */
+    /** Makes the nodes of a new cluster of equal nodes, without starting their processes. */
     SortedMap<NodeName, ContainerNode> make(int count) {
-        return make(count, _ -> {});
+        return make(numbered(count), _ -> {});
     }
 
-    /** Makes the nodes of a new cluster, and starts the process of each as soon as its network is there. */
+    /** Makes the nodes of a new cluster of equal nodes, and starts the process of each as soon as its network is there. */
     SortedMap<NodeName, ContainerNode> launch(int count) {
-        return make(
-                count,
-                node -> attempt(node.name(), Optional.of(node.pod()), () -> {
-                    node.start();
-                    return node;
-                }));
+        return make(numbered(count), this::start);
     }
 
-    private SortedMap<NodeName, ContainerNode> make(int count, Consumer<ContainerNode> made) {
-        ContainerNetwork own = ContainerNetwork.create(engine, run);
-        network = Optional.of(own);
-        List<NodeAddress> members = IntStream.range(0, count)
-                .mapToObj(i -> address(new NodeName("n" + (i + 1)), own.address(i)))
+    /** Makes the containers of all services, also of those that run once, without starting their processes. */
+    SortedMap<NodeName, ContainerNode> make(ServiceSystem all, Consumer<String> progress) {
+        volumes.orElseThrow().fill(tools, progress);
+        SortedMap<NodeName, ContainerNode> nodes = make(
+                all.services().stream()
+                        .flatMap(service -> service.containers().stream())
+                        .toList(),
+                _ -> {});
+        services.forEach((name, program) -> program.refusedLimits()
+                .ifPresent(why ->
+                        progress.accept("%s runs with the engine's default ulimits, since this host refuses its own: %s"
+                                .formatted(name, why))));
+        return nodes;
+    }
+
+    private static List<NodeName> numbered(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new NodeName("n" + number))
+                .toList();
+    }
+
+    private SortedMap<NodeName, ContainerNode> make(List<NodeName> names, Consumer<ContainerNode> made) {
+        var own = new Pods(engine, run, system, tools);
+        pods = Optional.of(own);
+        List<NodeAddress> all =
+                names.stream().map(name -> address(name, own.nextAddress(name))).toList();
+        List<NodeAddress> members = all.stream()
+                .filter(member -> !(system instanceof ServiceSystem with)
+                        || with.roles().roleOf(member.name()).isPresent())
                 .toList();
         var nodes = new TreeMap<NodeName, ContainerNode>();
-        Parallel.map(members, member -> {
-                    ContainerNode node =
-                            node(pod(member, own), new Launch(member, members, ContainerNode.FOLDER, false));
+        Parallel.map(all, member -> {
+                    Pod pod = pod(member);
+                    own.separate(pod, all);
+                    ContainerNode node = node(pod, new Launch(member, members, ContainerNode.FOLDER, false));
                     made.accept(node);
                     return node;
                 })
@@ -135,14 +177,34 @@ final class NodeFactory {
         return nodes;
     }
 
-    NodeAddress address(NodeName name, String host) {
-        return new NodeAddress(name, host, system.clientPort(), system.peerPort());
+    /** Starts the process of a node for the first time. */
+    void start(ContainerNode node) {
+        attempt(node.name(), Optional.of(node.pod()), () -> {
+            node.start();
+            return node;
+        });
     }
 
-    /** Makes the pod of a node that is to join later; {@code number} counts from zero. */
-    Pod pod(NodeName name, int number) {
-        ContainerNetwork own = network.orElseThrow();
-        return pod(address(name, own.address(number)), own);
+    NodeAddress address(NodeName name, String host) {
+        SystemUnderTest own = systemOf(name);
+        return new NodeAddress(name, host, own.clientPort(), own.peerPort());
+    }
+
+    /** Returns the address on which this machine reaches a port of a node. */
+    InetSocketAddress address(NodeAddress member, String pod, int port) {
+        return remote.contains(member.name()) && port > 0
+                ? pods.orElseThrow().published(member.name(), pod, port)
+                : new InetSocketAddress(member.host(), port);
+    }
+
+    /** Returns the host names of a node. */
+    List<String> names(NodeName node) {
+        return pods.orElseThrow().names(node);
+    }
+
+    /** Makes the pod of a node that is to join later. */
+    Pod pod(NodeName name) {
+        return pod(address(name, pods.orElseThrow().nextAddress(name)));
     }
 
     /** Makes a node that joins {@code members}, itself among them, without starting its process. */
@@ -165,7 +227,7 @@ final class NodeFactory {
         return attempt(node.name(), Optional.of(node.pod()), () -> {
             Program program = create(version, pod, launch, node.client());
             return new ContainerNode(
-                    system,
+                    node.system(),
                     node.member(),
                     node.client(),
                     node.pod(),
@@ -193,8 +255,13 @@ final class NodeFactory {
     void remove(Pod pod) {
         pod.shell().close();
         remove(pod.container());
-        engine.client().removeVolumeCmd(volume(pod.member())).exec();
-        other.ifPresent(program -> program.removeTools(pod.member().name()));
+        try {
+            engine.client().removeVolumeCmd(pod.data().getPath()).exec();
+        } catch (ConflictException e) {
+            // Another container shares the volume. It goes at the end of the run.
+        }
+        program(pod.member().name())
+                .ifPresent(program -> program.removeTools(pod.member().name()));
     }
 
     private void remove(String container) {
@@ -204,62 +271,6 @@ final class NodeFactory {
                 .withRemoveVolumes(true)
                 .exec();
     }
-
-    /** Waits until every node is ready and, where nodes report that, one of them leads. Returns the leader. */
-    Optional<NodeName> awaitReady(SortedMap<NodeName, ContainerNode> nodes, Consumer<String> progress) {
-        progress.accept("%s of %s %s starting"
-                .formatted(
-                        nodes.size() == 1 ? "1 node" : nodes.size() + " nodes",
-                        system.name(),
-                        nodes.size() == 1 ? "is" : "are"));
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        List<ContainerNode> silent = List.copyOf(nodes.values());
-        for (int poll = 1; true; poll++) {
-            silent = silent(silent);
-            if (silent.isEmpty()) {
-                Optional<NodeName> leader =
-                        ClusterObserver.leaders(nodes.values()).stream().findFirst();
-                if (leader.isPresent()
-                        || !(system instanceof SystemUnderTest.LeaderProbe)
-                        || system instanceof SystemUnderTest.OtherImage) {
-                    return leader;
-                }
-            }
-            if (poll % POLLS_PER_INSPECTION == 0) {
-                silent.forEach(StartFailure::requireProcess);
-            }
-            if (System.nanoTime() > end) {
-                throw timedOut(nodes, silent);
-            }
-            Polling.pause(POLL);
-        }
-    }
-
-    /** Returns those nodes that do not answer. All are asked at the same time, since one that hangs takes long. */
-    private static List<ContainerNode> silent(List<ContainerNode> nodes) {
-        return Parallel.map(nodes, node -> node.isReady() ? Optional.<ContainerNode>empty() : Optional.of(node))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    /** The port and the path of an image that others have made may be wrong. */
-    private DockerProblem timedOut(SortedMap<NodeName, ContainerNode> nodes, List<ContainerNode> silent) {
-        DockerProblem problem = StartFailure.timedOut(TIMEOUT, nodes.values(), silent);
-        return system instanceof SystemUnderTest.OtherImage
-                ? new DockerProblem("%s%nIf the nodes run, check what %s says: they have to %s port %s."
-                        .formatted(
-                                problem.getMessage(),
-                                system.name(),
-                                system.readinessPath().isEmpty()
-                                        ? "listen at"
-                                        : "answer GET " + system.readinessPath() + " at",
-                                system.clientPort()))
-                : problem;
-    }
-
-    /** The container that holds the network of a node, and its main process, a shell. */
-    record Pod(NodeAddress member, String container, Bind data, Shell shell) {}
 
     /** @param pod id of the node's pod, if it has one already: without that, nothing else works */
     private <T> T attempt(NodeName node, Optional<String> pod, Supplier<T> work) {
@@ -271,55 +282,37 @@ final class NodeFactory {
         }
     }
 
-    private Pod pod(NodeAddress member, ContainerNetwork network) {
-        return attempt(member.name(), Optional.empty(), () -> startPod(member, network));
+    private Pod pod(NodeAddress member) {
+        return attempt(member.name(), Optional.empty(), () -> startPod(member));
     }
 
-    private Pod startPod(NodeAddress member, ContainerNetwork network) {
+    private Pod startPod(NodeAddress member) {
+        Bind data = data(member);
         engine.client()
                 .createVolumeCmd()
-                .withName(volume(member))
+                .withName(data.getPath())
                 .withLabels(run.labels())
                 .exec();
-        Bind data = data(member);
+        Optional<OtherProgram> program = program(member.name());
         var binds = new ArrayList<>(List.of(data));
-        other.ifPresent(program -> binds.add(program.makeTools(member.name())));
-        var port = ExposedPort.tcp(system.clientPort());
-        CreateContainerCmd command = container(tools, member, other.isPresent() ? "-pod" : "")
-                .withEntrypoint(ShellProcess.SHELL)
-                .withStdinOpen(true)
-                .withStdInOnce(true)
-                .withHostName(member.name().value())
-                .withAliases(member.name().value())
-                .withIpv4Address(member.host())
-                .withExposedPorts(port)
-                .withHostConfig(HostConfig.newHostConfig()
-                        .withNetworkMode(network.name())
-                        .withIpcMode("shareable")
-                        .withBinds(binds)
-                        .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE))
-                        .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW, Capability.SYS_PTRACE)
-                        .withPortBindings(publications(port)));
-        String id = command.exec().getId();
-        Shell shell = Shell.attach(engine, id);
-        engine.client().startContainerCmd(id).exec();
-        return new Pod(member, id, data, shell);
-    }
-
-    /** A published port costs the engine a process and six rules for each node, so there is none where nothing uses it. */
-    private List<PortBinding> publications(ExposedPort port) {
-        return hasBridge()
-                ? List.of()
-                : List.of(new PortBinding(Ports.Binding.bindIp(isLocal() ? "127.0.0.1" : "0.0.0.0"), port));
+        program.ifPresent(other -> binds.add(other.makeTools(member.name())));
+        var ports = new ArrayList<>(List.of(member.clientPort()));
+        if (systemOf(member.name()) instanceof SystemUnderTest.OtherImage other) {
+            ports.addAll(other.otherPorts());
+        }
+        String name = (program.isPresent() ? "ordeal-%s_pod-%s" : "ordeal-%s-%s").formatted(run.id(), member.name());
+        Pod pod = pods.orElseThrow().start(member, name, binds, ports);
+        if (!pods.orElseThrow().isDirect(member)) {
+            remote.add(member.name());
+        }
+        return pod;
     }
 
     /** The volume outlives the process, and the pod has it, too. */
     private Bind data(NodeAddress member) {
-        return new Bind(volume(member), new Volume(ContainerNode.DATA));
-    }
-
-    private String volume(NodeAddress member) {
-        return "ordeal-%s-%s".formatted(run.id(), member.name());
+        String volume = volumes.flatMap(all -> all.dataVolume(member.name()))
+                .orElseGet(() -> "ordeal-%s-%s".formatted(run.id(), member.name()));
+        return new Bind(volume, new Volume(ContainerNode.DATA));
     }
 
     private ContainerNode node(Pod pod, Launch launch) {
@@ -329,13 +322,12 @@ final class NodeFactory {
     private ContainerNode makeNode(Pod pod, Launch launch) {
         NodeAddress member = pod.member();
         Shell shell = pod.shell();
-        var client = hasBridge() || reachable(member)
-                ? new InetSocketAddress(member.host(), system.clientPort())
-                : published(pod);
-        Program program =
-                other.map(each -> create(each, pod, launch, client)).orElseGet(() -> own(pod, launch, client));
+        InetSocketAddress client = address(member, pod.container(), member.clientPort());
+        Program program = program(member.name())
+                .map(each -> create(each, pod, launch, client))
+                .orElseGet(() -> own(pod, launch, client));
         return new ContainerNode(
-                system,
+                systemOf(member.name()),
                 member,
                 client,
                 pod.container(),
@@ -356,17 +348,21 @@ final class NodeFactory {
 
     /** Makes the container of a program whose image others have made. */
     private Program create(OtherProgram program, Pod pod, Launch launch, InetSocketAddress client) {
-        CreateContainerCmd command =
-                container(program.image(), pod.member(), "").withEnv(variables(launch));
-        List<String> arguments = arguments(launch);
-        if (!arguments.isEmpty()) {
-            command.withCmd(arguments);
-        }
-        HostConfig host = HostConfig.newHostConfig()
-                .withNetworkMode("container:" + pod.container())
-                .withIpcMode("container:" + pod.container())
-                .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
-        return program.create(command, host, pod, client);
+        NodeName name = pod.member().name();
+        NodeMounts mounts =
+                volumes.map(all -> all.of(name, pod.data().getPath())).orElseGet(() -> program.mounts(pod));
+        Program made = program.create(pod, arguments(launch), variables(launch), mounts, client);
+        boolean hasPort = !(system instanceof ServiceSystem all)
+                || (client.getPort() > 0
+                        && !all.roles().servingAmong(List.of(name)).isEmpty());
+        return hasPort
+                ? made
+                : new Program(
+                        made.container(),
+                        new ListeningProcess(made.process(), pod.shell()),
+                        made.init(),
+                        made.clock(),
+                        made.disk());
     }
 
     /** A program that Ordeal brings with it runs in the pod. */
@@ -385,7 +381,7 @@ final class NodeFactory {
     }
 
     private List<String> variables(Launch launch) {
-        return system.environment(launch).entrySet().stream()
+        return systemOf(launch.self().name()).environment(launch).entrySet().stream()
                 .map(variable -> variable.getKey() + "=" + variable.getValue())
                 .toList();
     }
@@ -400,57 +396,5 @@ final class NodeFactory {
             shortcuts.stream().map(flags::argument).forEach(arguments::add);
         }
         return arguments;
-    }
-
-    private CreateContainerCmd container(String from, NodeAddress member, String suffix) {
-        return engine.client()
-                .createContainerCmd(from)
-                .withName("ordeal-%s-%s%s".formatted(run.id(), member.name(), suffix))
-                .withLabels(run.labels());
-    }
-
-    /**
-     * Returns whether this machine reaches a container at its own address, where its port is also published. That is better than
-     * a published port, where a proxy accepts connections even for a node that is down. Nothing listens yet, so a refused
-     * connection is a good sign. Where the engine is elsewhere, the address may be that of another machine.
-     */
-    private boolean reachable(NodeAddress member) {
-        if (!isLocal()) {
-            return false;
-        }
-        var address = new InetSocketAddress(member.host(), system.clientPort());
-        try (var probe = new HttpConnection(address, Duration.ofSeconds(1))) {
-            probe.connect();
-            return true;
-        } catch (ConnectException e) {
-            return String.valueOf(e.getMessage()).contains("refused");
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** Returns whether the network's bridge is on this machine. Podman only makes it for the first container. */
-    private boolean hasBridge() {
-        return isLocal() && network.orElseThrow().isOnThisMachine();
-    }
-
-    /** Returns whether published ports are on this machine's usual loopback address. */
-    private boolean isLocal() {
-        return engine.portHost().equals(InetAddress.getLoopbackAddress());
-    }
-
-    private InetSocketAddress published(Pod pod) {
-        var bindings = engine.client()
-                .inspectContainerCmd(pod.container())
-                .exec()
-                .getNetworkSettings()
-                .getPorts()
-                .getBindings()
-                .get(ExposedPort.tcp(system.clientPort()));
-        if (bindings == null || bindings.length == 0) {
-            throw new DockerProblem("the engine has not published the client port of "
-                    + pod.member().name());
-        }
-        return new InetSocketAddress(engine.portHost(), Integer.parseInt(bindings[0].getHostPortSpec()));
     }
 }

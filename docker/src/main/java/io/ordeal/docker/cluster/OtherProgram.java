@@ -2,11 +2,13 @@ package io.ordeal.docker.cluster;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.engine.RunLock;
@@ -18,6 +20,7 @@ import io.ordeal.docker.node.Init;
 import io.ordeal.docker.node.NodeClock;
 import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.node.NodeProcess;
+import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.nemesis.topology.NodeName;
 import java.net.InetSocketAddress;
@@ -40,11 +43,16 @@ final class OtherProgram {
     private final String image;
     private final @Nullable ContainerConfig config;
     private final DataFolder folder;
+    private final ContainerSettings settings;
+
+    /** Why the engine has refused the ulimits of the settings; empty if it has not. */
+    private volatile Optional<String> refusedLimits = Optional.empty();
 
     /** Why the command runs without init; empty if it runs under it. */
     private volatile Optional<String> withoutInit = Optional.empty();
 
-    OtherProgram(Engine engine, RunLock run, OtherImage system, String image) {
+    OtherProgram(Engine engine, RunLock run, OtherImage system, String image, ContainerSettings settings) {
+        this.settings = settings;
         this.engine = engine;
         this.run = run;
         this.system = system;
@@ -53,6 +61,21 @@ final class OtherProgram {
         this.config = declared;
         this.folder =
                 DataFolder.of(system.dataFolder(), DataFolder.declared(declared), "data: FOLDER in " + system.name());
+    }
+
+    List<String> declaredVolumes() {
+        return DataFolder.declared(config);
+    }
+
+    /** Returns the health check of the settings or of the image; empty if there is none. */
+    Optional<ContainerSettings.HealthCheck> healthCheck() {
+        return settings.health()
+                .or(() -> EngineSettings.healthCheck(config))
+                .filter(check -> !check.command().isEmpty());
+    }
+
+    Optional<String> refusedLimits() {
+        return refusedLimits;
     }
 
     String image() {
@@ -71,7 +94,11 @@ final class OtherProgram {
 
     /** Returns whether this is how a command ends that has to be process 1, and is not. */
     boolean wantsProcess1(String failure) {
-        return withoutInit.isEmpty() && WANTS_PROCESS_1.matcher(failure).find();
+        return withoutInit.isEmpty() && mentionsProcess1(failure);
+    }
+
+    static boolean mentionsProcess1(String failure) {
+        return WANTS_PROCESS_1.matcher(failure).find();
     }
 
     /** Returns why the data would go with the container; empty if it has a volume. */
@@ -95,34 +122,81 @@ final class OtherProgram {
     }
 
     private String tools(NodeName node) {
-        return "ordeal-%s-%s-tools".formatted(run.id(), node);
+        return "ordeal-%s_tools-%s".formatted(run.id(), node);
+    }
+
+    /** Returns the mounts of a node among equal ones. The engine fills the volume of its pod from the image. */
+    NodeMounts mounts(Pods.Pod pod) {
+        return new NodeMounts(
+                folder.problem().isEmpty()
+                        ? List.of(new Bind(pod.data().getPath(), new Volume(folder.path())))
+                        : List.of(),
+                folder,
+                false);
     }
 
     /**
-     * Makes the container of a node, without starting its command. The engine fills the volume of its pod from the image.
+     * Makes the container of a node, without starting its command.
      *
+     * @param arguments none for those of the image
      * @param client address on which this machine reaches the client port
      */
     NodeFactory.Program create(
-            CreateContainerCmd create, HostConfig host, NodeFactory.Pod pod, InetSocketAddress client) {
-        var binds = new ArrayList<Bind>();
-        binds.add(new Bind(tools(pod.member().name()), new Volume(Init.FOLDER), AccessMode.ro));
-        if (folder.problem().isEmpty()) {
-            binds.add(new Bind(pod.data().getPath(), new Volume(folder.path())));
-        }
+            Pods.Pod pod, List<String> arguments, List<String> variables, NodeMounts mounts, InetSocketAddress client) {
         var init = new Init(pod.shell(), withoutInit);
+        boolean hasLimits =
+                refusedLimits.isEmpty() && !settings.limits().ulimits().isEmpty();
+        String container = mounts.create(command(pod, arguments, variables, mounts, init));
+        NodeProcess process;
+        try {
+            process = init.absence().isEmpty()
+                    ? startInit(container, init, client)
+                    : new ContainerProcess(engine.client(), container, client, system.readinessPath());
+        } catch (DockerException e) {
+            if (!hasLimits || !StartFailure.reason(e).contains("rlimit")) {
+                throw e;
+            }
+            refusedLimits = Optional.of(StartFailure.reason(e).replaceFirst(".*(error setting rlimit )", "$1"));
+            engine.client()
+                    .removeContainerCmd(container)
+                    .withForce(true)
+                    .withRemoveVolumes(true)
+                    .exec();
+            return create(pod, arguments, variables, mounts, client);
+        }
+        var disk = new NodeDisk(
+                init, new DataFolder(ContainerNode.DATA, mounts.data().problem()));
+        return new NodeFactory.Program(container, process, init, new NodeClock(init), disk);
+    }
+
+    private CreateContainerCmd command(
+            Pods.Pod pod, List<String> arguments, List<String> variables, NodeMounts mounts, Init init) {
+        NodeName node = pod.member().name();
+        var binds = new ArrayList<>(mounts.binds());
+        binds.add(new Bind(tools(node), new Volume(Init.FOLDER), AccessMode.ro));
+        HostConfig host = HostConfig.newHostConfig()
+                .withNetworkMode("container:" + pod.container())
+                .withIpcMode("container:" + pod.container())
+                .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE))
+                .withBinds(binds);
+        CreateContainerCmd create = engine.client()
+                .createContainerCmd(image)
+                .withName("ordeal-%s-%s".formatted(run.id(), node))
+                .withLabels(run.labels())
+                .withEnv(variables)
+                .withHostConfig(host);
+        if (!arguments.isEmpty()) {
+            create.withCmd(arguments);
+        }
+        EngineSettings.apply(engine, settings, create, refusedLimits.isEmpty());
         if (init.absence().isEmpty()) {
-            var command = new ArrayList<>(folder.problem().isEmpty() ? List.of("--data", folder.path()) : List.of());
+            DataFolder data = mounts.data();
+            var command = new ArrayList<>(data.problem().isEmpty() ? List.of("--data", data.path()) : List.of());
             command.addAll(ImageCommand.of(create, config));
             create.withEntrypoint(Init.PROGRAM, "run", "--wait").withCmd(command);
-            host.withCapAdd(Capability.SYS_PTRACE);
+            EngineSettings.addCapability(host, Capability.SYS_PTRACE);
         }
-        String container = create.withHostConfig(host.withBinds(binds)).exec().getId();
-        NodeProcess process = init.absence().isEmpty()
-                ? startInit(container, init, client)
-                : new ContainerProcess(engine.client(), container, client, system.readinessPath());
-        var disk = new NodeDisk(init, new DataFolder(ContainerNode.DATA, folder.problem()));
-        return new NodeFactory.Program(container, process, init, new NodeClock(init), disk);
+        return create;
     }
 
     private NodeProcess startInit(String container, Init init, InetSocketAddress client) {

@@ -33,7 +33,7 @@ final class StartFailure {
     }
 
     /** Returns the engine's own words, which arrive as {@code Status 500: {"message":"..."}}. */
-    private static String reason(RuntimeException cause) {
+    static String reason(RuntimeException cause) {
         return EngineAddress.reason(cause)
                 .strip()
                 .replaceFirst("(?s)^Status \\d+: \\{\"message\":\"(.*)\"}$", "$1")
@@ -85,7 +85,7 @@ final class StartFailure {
                 .formatted(limit.toSeconds(), what, one.name(), lastOutput(one.output())));
     }
 
-    private static String lastOutput(ContainerOutput output) {
+    static String lastOutput(ContainerOutput output) {
         List<String> lines = output.lastLines(LAST_LINES);
         return lines.isEmpty() ? "(none)" : String.join(System.lineSeparator() + "  ", lines);
     }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Injects faults into containers, and collects the evidence of their effects. All methods block. */
@@ -25,6 +26,7 @@ public final class Injector {
     private final NetworkFaults network;
     private final DiskFaults disks = new DiskFaults();
     private final DiskRollback rollback;
+    private final RetriedStarts starts;
     private final MembershipNemesis members;
     private final Function<Fault.OfVersions, FaultEvidence> versions;
 
@@ -37,8 +39,14 @@ public final class Injector {
         this.network = new NetworkFaults(nodes);
         this.ambush = new EventAmbush(nodes, network);
         this.rollback = new DiskRollback(nodes);
+        this.starts = new RetriedStarts(nodes);
         this.members = members;
         this.versions = versions;
+    }
+
+    /** Names the nodes whose start is repeated for a while if they end at once. */
+    public void retryStarts(Predicate<NodeName> nodes) {
+        starts.limitTo(nodes);
     }
 
     /**
@@ -60,6 +68,7 @@ public final class Injector {
     /** Waits for the nodes that it starts, whether others were running already or not. */
     private Supplier<FaultEvidence> begin(Fault.Start start) {
         disks.starting(start.nodes());
+        starts.starting(start.nodes());
         var effects = new ConcurrentSkipListMap<NodeName, NodeEffect>();
         FaultEvidence launched = attempt(() -> each(start.nodes(), node -> {
             NodeEffect effect = rollback.unlessRollingBack(node, ProcessFaults::launch);
@@ -68,7 +77,7 @@ public final class Injector {
         }));
         var failed = new AtomicInteger();
         Function<ContainerNode, NodeEffect> await = node -> {
-            NodeEffect started = ProcessFaults.awaitAnswer(node, () -> 2 * failed.get() > nodes.size());
+            NodeEffect started = starts.awaitAnswer(node, () -> 2 * failed.get() > nodes.size());
             failed.addAndGet(started.tookEffect() ? 0 : 1);
             return started;
         };
@@ -122,6 +131,7 @@ public final class Injector {
 
     private FaultEvidence end(Collection<NodeName> names, Function<ContainerNode, NodeEffect> end) {
         disks.ending(names);
+        starts.ending(names);
         return each(names, end);
     }
 

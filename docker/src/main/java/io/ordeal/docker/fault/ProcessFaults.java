@@ -96,13 +96,15 @@ public final class ProcessFaults {
      * answering, so that counts as an effect, too.
      */
     public static NodeEffect awaitAnswer(ContainerNode node) {
-        return awaitAnswer(node, () -> false);
+        return awaitAnswer(node, () -> false, System.nanoTime());
     }
 
-    /** @param isAlone whether so many other nodes have failed to start that this one may never answer; the wait ends then */
-    static NodeEffect awaitAnswer(ContainerNode node, BooleanSupplier isAlone) {
-        long began = System.nanoTime();
-        Duration waited = Duration.ZERO;
+    /**
+     * @param isAlone whether so many other nodes have failed to start that this one may never answer; the wait ends then
+     * @param began when the node was started, by {@link System#nanoTime}
+     */
+    static NodeEffect awaitAnswer(ContainerNode node, BooleanSupplier isAlone, long began) {
+        Duration waited = Duration.ofNanos(System.nanoTime() - began);
         while (waited.compareTo(node.patience().limit()) < 0 && !isAlone.getAsBoolean()) {
             if (node.isReady()) {
                 return new NodeEffect(node.name(), true, "answers after %s ms".formatted(waited.toMillis()))

@@ -76,7 +76,7 @@ public record ContainerSettings(
      * How others reach a container.
      *
      * @param networks names; two services reach each other only if they share one
-     * @param aliases host names besides those of the service and its nodes, such as its {@code container_name}
+     * @param aliases host names besides those of the service and its nodes, such as its {@code container_name}. In them, <code>{n}</code> stands for the number of a replica
      * @param address a fixed IPv4 address
      * @param extraHosts lines for {@code /etc/hosts}, as {@code name:address}
      */

@@ -22,4 +22,9 @@ public record Service(
     public Service(String name, List<NodeName> containers, SystemUnderTest.OtherImage program) {
         this(name, containers, program, ContainerSettings.DEFAULT, List.of(), false);
     }
+
+    /** Returns whether its command may end at once while other services are down, without being broken. */
+    public boolean mayNeedOthers() {
+        return restarts || !dependencies.isEmpty();
+    }
 }

@@ -1,0 +1,227 @@
+package io.ordeal.docker.cluster;
+
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
+import io.ordeal.docker.engine.DockerProblem;
+import io.ordeal.docker.engine.Engine;
+import io.ordeal.docker.engine.RunLock;
+import io.ordeal.docker.engine.Shell;
+import io.ordeal.docker.http.HttpConnection;
+import io.ordeal.docker.node.ShellProcess;
+import io.ordeal.docker.system.ContainerSettings;
+import io.ordeal.docker.system.NodeAddress;
+import io.ordeal.docker.system.Service;
+import io.ordeal.docker.system.ServiceSystem;
+import io.ordeal.docker.system.SystemUnderTest;
+import io.ordeal.nemesis.topology.NodeName;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Makes the network of a cluster and the pods in it. A pod is the container that holds the address of a node. */
+final class Pods {
+
+    /** In an alias, it stands for the number of a replica. */
+    private static final String REPLICA = "{n}";
+
+    private final Engine engine;
+    private final RunLock run;
+    private final SystemUnderTest system;
+    private final String image;
+    private final ContainerNetwork network;
+    private final AtomicInteger addresses = new AtomicInteger();
+
+    /**
+     * A pod, and its main process, a shell.
+     *
+     * @param data the volume of the node's data
+     */
+    record Pod(NodeAddress member, String container, Bind data, Shell shell) {}
+
+    /** @param image has the tools for faults */
+    Pods(Engine engine, RunLock run, SystemUnderTest system, String image) {
+        this.engine = engine;
+        this.run = run;
+        this.system = system;
+        this.image = image;
+        this.network =
+                system instanceof ServiceSystem services && services.subnet().isPresent()
+                        ? ContainerNetwork.create(engine, run, services.subnet().get(), fixedAddresses(services))
+                        : ContainerNetwork.create(engine, run);
+    }
+
+    private static List<String> fixedAddresses(ServiceSystem system) {
+        return system.services().stream()
+                .flatMap(service -> service.settings().networking().address().stream())
+                .toList();
+    }
+
+    private Optional<Service> service(NodeName node) {
+        return system instanceof ServiceSystem services ? Optional.of(services.serviceOf(node)) : Optional.empty();
+    }
+
+    /** Returns the service of a node that the cluster begins with. A node that joins has neither its names nor its address. */
+    private Optional<Service> origin(NodeName node) {
+        return service(node).filter(service -> service.containers().contains(node));
+    }
+
+    /** Returns the address for a new node. */
+    String nextAddress(NodeName node) {
+        return origin(node)
+                .flatMap(service -> service.settings().networking().address())
+                .orElseGet(() -> network.address(addresses.getAndIncrement()));
+    }
+
+    /** Returns the host names of a node in the network. */
+    List<String> names(NodeName node) {
+        var names = new LinkedHashSet<>(List.of(node.value()));
+        origin(node).ifPresent(service -> {
+            String number = String.valueOf(service.containers().indexOf(node) + 1);
+            names.add(service.name());
+            service.settings().networking().aliases().forEach(alias -> names.add(alias.replace(REPLICA, number)));
+            service.settings().networking().hostName().ifPresent(names::add);
+        });
+        return List.copyOf(names);
+    }
+
+    /**
+     * Makes and starts a pod.
+     *
+     * @param name of its container
+     * @param binds its volumes; the first one has the node's data
+     * @param ports that this machine connects to
+     */
+    Pod start(NodeAddress member, String name, List<Bind> binds, List<Integer> ports) {
+        NodeName node = member.name();
+        ContainerSettings settings = service(node).map(Service::settings).orElse(ContainerSettings.DEFAULT);
+        List<ExposedPort> exposed = ports.stream()
+                .filter(port -> port > 0)
+                .distinct()
+                .map(ExposedPort::tcp)
+                .toList();
+        HostConfig host = HostConfig.newHostConfig()
+                .withNetworkMode(network.name())
+                .withIpcMode("shareable")
+                .withBinds(binds)
+                .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE))
+                .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW, Capability.SYS_PTRACE)
+                .withPortBindings(publications(exposed))
+                .withExtraHosts(settings.networking().extraHosts().toArray(String[]::new))
+                .withSysctls(settings.networking().sysctls());
+        settings.limits().sharedMemory().ifPresent(host::withShmSize);
+        String id = engine.client()
+                .createContainerCmd(image)
+                .withName(name)
+                .withLabels(run.labels())
+                .withEntrypoint(ShellProcess.SHELL)
+                .withStdinOpen(true)
+                .withStdInOnce(true)
+                .withHostName(origin(node)
+                        .flatMap(_ -> settings.networking().hostName())
+                        .orElse(node.value()))
+                .withAliases(names(node))
+                .withIpv4Address(member.host())
+                .withExposedPorts(exposed)
+                .withHostConfig(host)
+                .exec()
+                .getId();
+        Shell shell = Shell.attach(engine, id);
+        engine.client().startContainerCmd(id).exec();
+        return new Pod(member, id, binds.getFirst(), shell);
+    }
+
+    /** Takes the routes to nodes away that share none of their service's networks with this one. Faults leave routes alone. */
+    void separate(Pod pod, List<NodeAddress> all) {
+        List<String> own = networks(pod.member().name());
+        for (NodeAddress other : all) {
+            if (!other.equals(pod.member()) && Collections.disjoint(own, networks(other.name()))) {
+                Shell.Result result = pod.shell().run("ip route add unreachable " + other.host());
+                if (!result.ok()) {
+                    throw new DockerProblem("%s cannot be separated from %s, which is in other networks: %s"
+                            .formatted(pod.member().name(), other.name(), result.text()));
+                }
+            }
+        }
+    }
+
+    private List<String> networks(NodeName node) {
+        return service(node)
+                .map(Service::settings)
+                .orElse(ContainerSettings.DEFAULT)
+                .networking()
+                .networks();
+    }
+
+    /** A published port costs the engine a process and six rules for each node, so there is none where nothing uses it. */
+    private List<PortBinding> publications(List<ExposedPort> ports) {
+        return hasBridge()
+                ? List.of()
+                : ports.stream()
+                        .map(port -> new PortBinding(Ports.Binding.bindIp(isLocal() ? "127.0.0.1" : "0.0.0.0"), port))
+                        .toList();
+    }
+
+    /** Returns whether this machine reaches a new pod at its own address. Otherwise it needs published ports. */
+    boolean isDirect(NodeAddress member) {
+        return hasBridge() || reachable(member);
+    }
+
+    /**
+     * Returns whether this machine reaches a container at its own address, where its port is also published. That is better than
+     * a published port, where a proxy accepts connections even for a node that is down. Nothing listens yet, so a refused
+     * connection is a good sign. Where the engine is elsewhere, the address may be that of another machine.
+     */
+    private boolean reachable(NodeAddress member) {
+        if (!isLocal()) {
+            return false;
+        }
+        var address = new InetSocketAddress(member.host(), Math.max(1, member.clientPort()));
+        try (var probe = new HttpConnection(address, Duration.ofSeconds(1))) {
+            probe.connect();
+            return true;
+        } catch (ConnectException e) {
+            return String.valueOf(e.getMessage()).contains("refused");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether the network's bridge is on this machine. Podman only makes it for the first container. */
+    private boolean hasBridge() {
+        return isLocal() && network.isOnThisMachine();
+    }
+
+    /** Returns whether published ports are on this machine's usual loopback address. */
+    private boolean isLocal() {
+        return engine.portHost().equals(InetAddress.getLoopbackAddress());
+    }
+
+    /** Returns the address at which the engine has published a port of a node. */
+    InetSocketAddress published(NodeName node, String pod, int port) {
+        var bindings = engine.client()
+                .inspectContainerCmd(pod)
+                .exec()
+                .getNetworkSettings()
+                .getPorts()
+                .getBindings()
+                .get(ExposedPort.tcp(port));
+        if (bindings == null || bindings.length == 0) {
+            throw new DockerProblem(
+                    "The engine has not published the port %s of %s. In a Compose file, list it under expose."
+                            .formatted(port, node));
+        }
+        return new InetSocketAddress(engine.portHost(), Integer.parseInt(bindings[0].getHostPortSpec()));
+    }
+}
