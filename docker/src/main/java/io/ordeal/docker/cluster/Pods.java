@@ -72,7 +72,7 @@ final class Pods {
         return system instanceof ServiceSystem services ? Optional.of(services.serviceOf(node)) : Optional.empty();
     }
 
-    /** Returns the service of a node that the cluster begins with. A node that joins has neither its names nor its address. */
+    /** Returns the service of a node that the cluster begins with. A node that joins has neither its aliases nor its address. */
     private Optional<Service> origin(NodeName node) {
         return service(node).filter(service -> service.containers().contains(node));
     }
@@ -87,6 +87,9 @@ final class Pods {
     /** Returns the host names of a node in the network. */
     List<String> names(NodeName node) {
         var names = new LinkedHashSet<>(List.of(node.value()));
+        service(node)
+                .filter(service -> service.containers().size() > 1)
+                .ifPresent(service -> names.add(service.name()));
         origin(node).ifPresent(service -> {
             String number = String.valueOf(service.containers().indexOf(node) + 1);
             names.add(service.name());
