@@ -35,6 +35,11 @@ public interface TestedSystem {
     /** Returns the kinds of cluster in which a system of this name can run. */
     Set<ClusterKind> kinds();
 
+    /** Returns the settings of a plan that its description decides. */
+    default ClusterShape shape() {
+        return ClusterShape.ANY;
+    }
+
     /**
      * Checks whether its cluster can be opened, as far as that is known without starting it.
      *

@@ -11,6 +11,7 @@ import io.ordeal.harness.swarm.Swarm;
 import io.ordeal.harness.swarm.Swarm.Setting;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.schedule.FaultPackage;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,8 +48,8 @@ final class RunOptions {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Number of nodes (default " + TestPlan.DEFAULT_NODES + ")")
-    private int nodes = TestPlan.DEFAULT_NODES;
+            description = "Number of nodes (default " + TestPlan.DEFAULT_NODES + ", or what a store file says)")
+    private Optional<Integer> nodes = Optional.empty();
 
     @Option(
             names = "--reads",
@@ -108,6 +109,14 @@ final class RunOptions {
             description =
                     "Time after the faults within which all clients that can connect must be served again (default 30s, or 20s in simulation)")
     private Optional<Duration> recoveryLimit = Optional.empty();
+
+    @Option(
+            names = "--failover",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "How long the store may take to replace a lost node. Sets the longest outage that is allowed, and the length of the long fault (default: what a store file says)")
+    private Optional<Duration> failover = Optional.empty();
 
     @Option(
             names = "--availability",
@@ -222,11 +231,39 @@ final class RunOptions {
         return !damage.isEmpty();
     }
 
+    /**
+     * Starts a plan with these options for a system. They override what its file says.
+     *
+     * @throws CommandException if the file is wrong, or the options do not fit it
+     */
+    TestPlan.Builder settings(String system) {
+        TestPlan.Builder plan = SystemFile.set(settings(), system);
+        if (nodes.isPresent()) {
+            Roles roles = SystemFile.set(TestPlan.builder().faults("none"), system)
+                    .build()
+                    .roles();
+            if (!roles.equals(Roles.NONE)) {
+                throw new CommandException(
+                        "--nodes: %s has roles, which decide the number of nodes: %s; leave the option out, and change the nodes of a role or the replicas of a service"
+                                .formatted(system, roles.text()));
+            }
+        }
+        return overriding(plan);
+    }
+
+    private TestPlan.Builder overriding(TestPlan.Builder plan) {
+        if (failover.filter(Duration::isZero).isPresent()) {
+            throw new CommandException("--failover: must be above 0");
+        }
+        nodes.ifPresent(plan::nodes);
+        failover.ifPresent(plan::failover);
+        return plan;
+    }
+
     /** Starts a plan with these options. */
     TestPlan.Builder settings() {
         try {
             TestPlan.Builder settings = TestPlan.builder()
-                    .nodes(nodes)
                     .reads(reads)
                     .shortcuts(shortcuts.stream()
                             .flatMap(list -> Stream.of(list.split(",", -1)))
@@ -244,7 +281,7 @@ final class RunOptions {
                     .strictNames(strictNames)
                     .failFast(failFast);
             recoveryLimit.ifPresent(settings::recoveryLimit);
-            return settings;
+            return overriding(settings);
         } catch (IllegalArgumentException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

@@ -175,7 +175,7 @@ final class SuiteCommand extends Subcommand {
         Swarm swarm = run.swarm(workloads.contains(Workloads.ALL_NAMES), named);
         var plan = new SuitePlan(
                 run.settings().faults("none").cluster(cluster).build(),
-                combinations(swarm, notes::add),
+                combinations(cluster, swarm, notes::add),
                 seed.orElse(0L),
                 shard,
                 swarm);
@@ -221,17 +221,24 @@ final class SuiteCommand extends Subcommand {
     }
 
     /** @param leftOut gets a line for each fault package from which faults are left out */
-    private List<Combination> combinations(Swarm swarm, Consumer<String> leftOut) {
+    private List<Combination> combinations(ClusterKind cluster, Swarm swarm, Consumer<String> leftOut) {
         List<String> usual = swarm.drawn().contains(Setting.FAULTS) ? List.of("all") : List.of("all", EACH);
         var lines = new TreeSet<String>();
         var combinations = new ArrayList<Combination>();
         for (String name : systems) {
             TestPlan system = SystemFile.set(TestPlan.builder(), name.strip()).build();
+            if (!system.definition().isEmpty()) {
+                system = system.toBuilder().cluster(cluster).build();
+            }
+            boolean hasSize = Clusters.system(system).shape().hasSize();
+            int nodes =
+                    hasSize ? run.settings(name.strip()).faults("none").build().nodes() : 0;
             for (String set : faults.isEmpty() ? usual : faults) {
                 for (String packages : packages(system, set, lines::add)) {
                     for (String workload : workloads.isEmpty() ? allWorkloads(system) : workloads) {
                         if (isPossible(system.toBuilder().workload(workload).build(), packages, lines::add)) {
-                            combinations.add(new Combination(workload, system.system(), system.definition(), packages));
+                            combinations.add(new Combination(
+                                    workload, system.system(), system.definition(), system.compose(), nodes, packages));
                         }
                     }
                 }

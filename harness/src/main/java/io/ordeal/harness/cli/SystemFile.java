@@ -7,7 +7,7 @@ import io.ordeal.harness.cli.console.Failures;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.storefile.StoreDefinition;
+import io.ordeal.harness.storefile.StoreText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class SystemFile {
     }
 
     /**
-     * Sets the system under test of a plan.
+     * Sets the system under test of a plan, with the nodes, the roles and the time for a failover that its file names.
      *
      * @throws CommandException if the file cannot be read or something in it is wrong; the message names the line
      */
@@ -48,10 +48,7 @@ final class SystemFile {
             throw new CommandException("--system: " + system + " is a folder; name the file in it, such as store.yaml");
         }
         try {
-            String text = StoreDefinition.text(Files.readAllBytes(Path.of(system)));
-            Clusters.system(
-                    TestPlan.builder().faults("none").system(system, text).build());
-            return plan.system(system, text);
+            return StoreText.read(system).applyTo(plan);
         } catch (IllegalArgumentException e) {
             throw new CommandException("--system: " + system + ": " + e.getMessage());
         } catch (IOException e) {

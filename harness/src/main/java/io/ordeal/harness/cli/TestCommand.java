@@ -11,6 +11,7 @@ import io.ordeal.harness.cli.console.RunNotes;
 import io.ordeal.harness.cli.console.RunSummary;
 import io.ordeal.harness.cli.console.Subcommand;
 import io.ordeal.harness.cli.console.Terminal;
+import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.PlainText;
 import io.ordeal.harness.plan.TestPlan;
@@ -168,12 +169,12 @@ final class TestCommand extends Subcommand {
         ClusterKind cluster = run.chooseCluster(SystemFile.clusters(List.of(system)), notes);
         long first = seed.orElseGet(() -> RunOptions.drawSeed());
         Optional<Schedule> given = schedule.map(TestCommand::read);
-        Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named());
-        TestPlan chosen = SystemFile.set(run.settings(), system)
+        TestPlan chosen = run.settings(system)
                 .workload(workload)
                 .faults("none")
                 .cluster(cluster)
                 .build();
+        Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named(chosen));
         TestPlan settings = schedule.isPresent() && namesDisk()
                 ? chosen.toBuilder().powerFailures(true).build()
                 : chosen;
@@ -204,9 +205,12 @@ final class TestCommand extends Subcommand {
         return Stream.of(faults.split(",", -1)).map(String::strip).anyMatch(FaultPackages.DISK.name()::equals);
     }
 
-    /** Returns the settings that options name, which no seed draws. */
-    private Set<Setting> named() {
+    /** Returns the settings that options or the store file name, which no seed draws. */
+    private Set<Setting> named(TestPlan chosen) {
         Set<Setting> named = RunOptions.named(spec(), Set.of());
+        if (Clusters.system(chosen).shape().hasSize()) {
+            named.add(Setting.NODES);
+        }
         if (schedule.isPresent()) {
             named.addAll(List.of(Setting.FAULTS, Setting.DENSITY, Setting.NODES, Setting.SHORTCUTS));
         }

@@ -11,6 +11,7 @@ import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -23,13 +24,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.logging.LogManager;
 
@@ -51,12 +49,8 @@ record ConnectedClients(
 
     /** Starts programs. */
     OpenCluster open(ClientProgram program) {
-        BlockingClients.Opening<ProgramClient> opening = node -> {
-            var values = values(node);
-            return new ProgramClient(
-                    folder(plan),
-                    program.command().stream().map(word -> word.fill(values)).toList());
-        };
+        BlockingClients.Opening<ProgramClient> opening =
+                node -> new ProgramClient(folder(plan), values(node).words(program.command()));
         return connected(opening, new ProgramClient.Calls(workload), () -> {});
     }
 
@@ -72,9 +66,12 @@ record ConnectedClients(
     OpenCluster open(Database database) {
         Driver driver = driver(plan, database);
         BlockingClients.Opening<Connection> opening = node -> isolated(
-                database, Objects.requireNonNull(driver.connect(database.url().fill(values(node)), new Properties())));
+                database, Objects.requireNonNull(driver.connect(values(node).fill(database.url()), new Properties())));
         var calls = new DatabaseCalls(database, workload);
-        return connected(opening, calls, new DatabaseSetup(plan.system(), cluster, opening, calls)::perform);
+        return connected(
+                opening,
+                calls,
+                new DatabaseSetup(plan.system(), serving(), cluster.timeline(), opening, calls)::perform);
     }
 
     /** Sets the isolation level of a new connection, or closes it. */
@@ -112,7 +109,12 @@ record ConnectedClients(
             }
             jars.add(jar);
         }
-        String url = database.url().fill(new TreeMap<>(Map.of("node", "n1", "number", "1", "host", "n1", "port", "1")));
+        String url = Placeholders.ofClient(
+                        Roles.NONE,
+                        new NodeName("n1"),
+                        List.of(new NodeName("n1"), new NodeName("n2")),
+                        node -> InetSocketAddress.createUnresolved(node.value(), 1))
+                .fill(database.url());
         silenceDrivers();
         String names = String.join(", ", database.drivers());
         try {
@@ -170,13 +172,12 @@ record ConnectedClients(
         }
     }
 
-    private SortedMap<String, String> values(NodeName node) {
-        InetSocketAddress address = addresses.apply(node);
-        return new TreeMap<>(Map.of(
-                "node", node.value(),
-                "number", node.value().substring(1),
-                "host", address.getAddress().getHostAddress(),
-                "port", String.valueOf(address.getPort())));
+    private List<NodeName> serving() {
+        return plan.roles().servingAmong(cluster.nodes());
+    }
+
+    private Placeholders values(NodeName node) {
+        return Placeholders.ofClient(plan.roles(), node, serving(), addresses);
     }
 
     /** What has to happen between the first connection and the test. */
@@ -195,7 +196,7 @@ record ConnectedClients(
                 plan.opTimeout().multipliedBy(3).dividedBy(4));
         var tracked = new ProcessTracker(cluster, clients);
         try {
-            clients.openFirst(cluster.nodes(), FIRST_CLIENT);
+            clients.openFirst(serving(), FIRST_CLIENT);
             preparation.run();
         } catch (ClusterException e) {
             tracked.close();

@@ -10,7 +10,7 @@ import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.StoreOperation;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,19 +25,26 @@ import java.util.Set;
  * Creates the tables of a database, and checks before a run what Ordeal assumes about it.
  *
  * @param system name of the file that describes it
+ * @param serving the nodes that clients connect to
  * @param calls of the run
  */
-record DatabaseSetup(String system, Cluster cluster, BlockingClients.Opening<Connection> opening, DatabaseCalls calls) {
+record DatabaseSetup(
+        String system,
+        List<NodeName> serving,
+        Timeline timeline,
+        BlockingClients.Opening<Connection> opening,
+        DatabaseCalls calls) {
 
     /** @throws ClusterException if the database cannot be tested as the file says */
     void perform() throws Exception {
         for (Workload part : calls.workload().parts()) {
             createTables(part);
-            long began = cluster.timeline().nanos();
+            long began = timeline.nanos();
             var own = new DatabaseCalls(calls.database(), part);
-            for (NodeName node : cluster.nodes()) {
+            for (NodeName node : serving) {
                 try (Connection connection = opening.open(node)) {
-                    new StatementTrial(node, connection, own, cluster.timeline()).await(system, node, part, began);
+                    new StatementTrial(node, connection, own, timeline)
+                            .await(system, serving.indexOf(node) + 1, part, began);
                 }
             }
             List<StoreOperation> operations = DataKind.operationsOf(part);
@@ -57,7 +64,7 @@ record DatabaseSetup(String system, Cluster cluster, BlockingClients.Opening<Con
                 .map(Template::prepared)
                 .collect(toCollection(LinkedHashSet::new));
         var problems = new ArrayList<String>();
-        for (NodeName node : cluster.nodes()) {
+        for (NodeName node : serving) {
             try (Connection connection = opening.open(node);
                     Statement statement = connection.createStatement()) {
                 for (String sql : statements) {
@@ -74,7 +81,7 @@ record DatabaseSetup(String system, Cluster cluster, BlockingClients.Opening<Con
     private void tryRollback(DatabaseCalls part, List<StoreOperation> operations) throws Exception {
         Database database = calls.database();
         Optional<String> stays;
-        try (Connection connection = opening.open(cluster.nodes().getFirst())) {
+        try (Connection connection = opening.open(serving.getFirst())) {
             stays = new RollbackTrial(connection, part).operationThatStays();
         }
         if (stays.isEmpty()) {
@@ -90,14 +97,14 @@ record DatabaseSetup(String system, Cluster cluster, BlockingClients.Opening<Con
 
     /** A database never promised that a lock of one server keeps out the clients of others. Some only pretend to have such locks. */
     private void tryLocks(DatabaseCalls part) throws Exception {
-        NodeName first = cluster.nodes().getFirst();
+        NodeName first = serving.getFirst();
         var lock = new KeyedValue("trial0-0", null).pair();
         var acquire = new Op(0, 0, "acquire", lock);
         try (Connection holder = opening.open(first)) {
             if (part.perform(holder, acquire).outcome() != Outcome.OK) {
                 return;
             }
-            for (NodeName node : cluster.nodes()) {
+            for (NodeName node : serving) {
                 try (Connection other = opening.open(node)) {
                     if (part.perform(other, acquire).outcome() == Outcome.OK) {
                         throw new ClusterException(

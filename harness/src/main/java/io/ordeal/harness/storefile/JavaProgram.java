@@ -1,8 +1,12 @@
 package io.ordeal.harness.storefile;
 
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.jvm.Program;
+import io.ordeal.jvm.machine.Artifacts;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * How a node of a store in Java is started in a simulation.
@@ -18,10 +22,10 @@ public record JavaProgram(
         SortedMap<String, Template> properties,
         SortedMap<String, Template> files) {
 
-    /** Placeholders for a node, and its folder. */
-    private static final List<String> NAMES = List.of("node", "number", "host", "port", "others", "all", "data");
-
-    static JavaProgram parse(YamlValue value) {
+    /** @param ofCommand the placeholders of a command; a Java program also has one for its folder */
+    static JavaProgram parse(YamlValue value, List<String> ofCommand) {
+        List<String> names =
+                Stream.concat(ofCommand.stream(), Stream.of("data")).toList();
         YamlFields fields = value.fields().only(List.of("jars", "main", "arguments", "properties", "files"));
         String jars =
                 "the class path of the program, such as jars: [target/classes, org.apache.zookeeper:zookeeper:3.9.4]";
@@ -30,9 +34,30 @@ public record JavaProgram(
                 fields.get("main", "the class that is started, such as main: shop.Server")
                         .text(),
                 fields.find("arguments")
-                        .map(words -> CommandWords.parse(words, NAMES))
+                        .map(words -> CommandWords.parse(words, names))
                         .orElse(List.of()),
-                fields.templates("properties", NAMES),
-                fields.templates("files", NAMES));
+                fields.templates("properties", names),
+                fields.templates("files", names));
+    }
+
+    /**
+     * Returns what a node runs.
+     *
+     * @param folder of the store file
+     */
+    Program program(Path folder, Placeholders values) {
+        Program program = Program.of(jars.stream()
+                        .map(jar -> Artifacts.isPublished(jar)
+                                ? jar
+                                : folder.resolve(jar).toString())
+                        .toArray(String[]::new))
+                .main(main, values.words(arguments).toArray(String[]::new));
+        for (var file : files.entrySet()) {
+            program = program.file(file.getKey(), values.fill(file.getValue()));
+        }
+        for (var property : properties.entrySet()) {
+            program = program.property(property.getKey(), values.fill(property.getValue()));
+        }
+        return program;
     }
 }

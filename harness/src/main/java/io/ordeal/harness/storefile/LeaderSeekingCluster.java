@@ -4,18 +4,19 @@ import io.ordeal.nemesis.cluster.ForwardingCluster;
 import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A cluster of which only the leader serves clients. A client that is sent away asks the other nodes, and stays with the one that
+ * A cluster of which only the leader serves clients. A client that is sent away asks the other serving nodes, and stays with the one that
  * serves it.
  *
  * @param notLeader answers of a node that leaves a request to the leader
  */
-record LeaderSeekingCluster(HttpCluster inner, List<AnswerPattern> notLeader)
+record LeaderSeekingCluster(HttpCluster inner, Roles roles, List<AnswerPattern> notLeader)
         implements ForwardingCluster, HttpCluster {
 
     @Override
@@ -36,7 +37,7 @@ record LeaderSeekingCluster(HttpCluster inner, List<AnswerPattern> notLeader)
 
         @Override
         public void send(Call call, Consumer<Reply> done) {
-            ask(call, done, nodes().size() - 1);
+            ask(call, done, roles.servingAmong(nodes()).size() - 1);
         }
 
         /** Asks this node, and then up to {@code others} more. A node that sends a client away, or is down, has done nothing. */
@@ -54,7 +55,7 @@ record LeaderSeekingCluster(HttpCluster inner, List<AnswerPattern> notLeader)
         }
 
         private void moveOn() {
-            List<NodeName> all = nodes();
+            List<NodeName> all = roles.servingAmong(nodes());
             wire.close();
             node = all.get((all.indexOf(node) + 1) % all.size());
             wire = inner.connect(node);

@@ -7,7 +7,6 @@ import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.TrialStep;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.nemesis.cluster.Timeline;
-import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,12 +44,12 @@ abstract class OperationTrial {
      * Waits until a node answers all requests as it should.
      *
      * @param system name of the description
+     * @param number of the node among those that serve clients
      * @throws ClusterException if it does not
      */
-    final void await(String system, NodeName node, Workload part, long began) {
+    final void await(String system, int number, Workload part, long began) {
         for (int attempt = 1; true; attempt++) {
-            Optional<String> problem =
-                    attempt("trial%s-%s".formatted(node.value().substring(1), attempt), part);
+            Optional<String> problem = attempt("trial%s-%s".formatted(number, attempt), part);
             if (problem.isEmpty()) {
                 return;
             }

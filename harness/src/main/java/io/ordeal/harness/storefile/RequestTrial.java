@@ -20,6 +20,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -56,9 +57,11 @@ final class RequestTrial extends OperationTrial {
     static void perform(
             TestPlan plan, Workload workload, Requests store, Optional<LeaderSign> leader, HttpCluster cluster) {
         long began = cluster.timeline().nanos();
-        for (NodeName node : cluster.nodes()) {
+        List<NodeName> serving = plan.roles().servingAmong(cluster.nodes());
+        for (NodeName node : serving) {
             for (Workload part : workload.parts()) {
-                new RequestTrial(store, part, node, cluster).await(plan.system(), node, part, began);
+                new RequestTrial(store, part, node, cluster)
+                        .await(plan.system(), serving.indexOf(node) + 1, part, began);
             }
         }
         leader.ifPresent(sign -> awaitLeader(plan, cluster, sign));

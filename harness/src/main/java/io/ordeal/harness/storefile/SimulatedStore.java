@@ -24,38 +24,46 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * A store in Java that a user has described, in the simulation in which this code runs itself.
  *
  * @param logs folder for what the nodes print
  */
-record SimulatedStore(Cluster inner, ProgramNodes programs, int port, Path logs)
+record SimulatedStore(Cluster inner, ProgramNodes programs, NodeLayout layout, Path logs)
         implements ForwardingCluster, HttpCluster {
 
     private static final Duration ANSWER = Duration.ofSeconds(1);
 
     static SimulatedStore start(TestPlan plan, StoreDefinition definition, Path logs) {
-        DefinedStore store = DefinedStore.ready(plan, definition);
-        List<NodeAddress> members = IntStream.rangeClosed(1, plan.nodes())
-                .mapToObj(number -> "n" + number)
-                .map(name -> new NodeAddress(new NodeName(name), name, store.clientPort(), store.peerPort()))
+        NodeLayout layout = definition.nodes();
+        List<NodeAddress> members = plan.members().stream()
+                .map(node -> new NodeAddress(node, node.value(), layout.port(node), layout.port(node)))
                 .toList();
         var started = new TreeMap<NodeName, Program>();
-        members.forEach(
-                self -> started.put(self.name(), store.program(new Launch(self, members, Program.DATA, false))));
+        members.forEach(self ->
+                started.put(self.name(), program(plan, layout, new Launch(self, members, Program.DATA, false))));
         ProgramNodes nodes = ProgramNodes.start(started);
         Cluster cluster = nodes.attach(new RealTimeline());
         return new SimulatedStore(
                 definition
                         .leader()
-                        .<Cluster>map(
-                                sign -> new LeaderObserver(cluster, node -> leads(node, store.clientPort(), sign)))
+                        .<Cluster>map(sign -> new LeaderObserver(cluster, node -> leads(node, layout.port(node), sign)))
                         .orElse(cluster),
                 nodes,
-                store.clientPort(),
+                layout,
                 logs);
+    }
+
+    private static Program program(TestPlan plan, NodeLayout layout, Launch launch) {
+        NodeName node = launch.self().name();
+        NodeProgram described =
+                layout instanceof OwnRoles roles ? roles.program(node) : ((EqualNodes) layout).program();
+        Program program = described
+                .java()
+                .orElseThrow()
+                .program(StoreText.folder(plan.system()), Placeholders.of(layout, launch));
+        return layout instanceof OwnRoles roles && !roles.listens(node) ? program : program.port(described.port());
     }
 
     private static boolean leads(NodeName node, int port, LeaderSign sign) {
@@ -74,7 +82,7 @@ record SimulatedStore(Cluster inner, ProgramNodes programs, int port, Path logs)
 
     /** Returns where a node serves clients. */
     InetSocketAddress clients(NodeName node) {
-        return address(node, port);
+        return address(node, layout.port(node));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ordeal.harness.storefile;
 
 import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.cluster.ClusterOptions;
+import io.ordeal.harness.cluster.ClusterShape;
 import io.ordeal.harness.cluster.Containers;
 import io.ordeal.harness.cluster.ForkedRun;
 import io.ordeal.harness.cluster.Kills;
@@ -19,6 +20,7 @@ import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.FaultPackage;
+import io.ordeal.nemesis.topology.Roles;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,7 +40,8 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         public Optional<TestedSystem> resolve(TestPlan plan) {
             return Optional.of(plan.definition())
                     .filter(text -> !text.isEmpty())
-                    .map(text -> new StoreFile(StoreDefinition.parse(text)));
+                    .map(text ->
+                            new StoreFile(StoreDefinition.parse(new StoreText(plan.system(), text, plan.compose()))));
         }
     }
 
@@ -49,17 +52,26 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
     @Override
     public Set<ClusterKind> kinds() {
         Set<ClusterKind> kinds = EnumSet.noneOf(ClusterKind.class);
-        if (definition.isInContainers()) {
+        if (definition.nodes().runsInContainers()) {
             kinds.add(ClusterKind.DOCKER);
         }
-        if (definition.java().isPresent()) {
+        if (definition.nodes().runsInSimulation()) {
             kinds.add(ClusterKind.SIM);
         }
         return kinds;
     }
 
     @Override
+    public ClusterShape shape() {
+        return new ClusterShape(
+                definition.nodes().roles(),
+                definition.nodes() instanceof EqualNodes equal ? equal.count() : Optional.empty(),
+                definition.failover());
+    }
+
+    @Override
     public void require(TestPlan plan) {
+        requireRoles(plan);
         if (isSimulated(plan)) {
             requireJava(plan);
         }
@@ -67,17 +79,31 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
             throw new InvalidPlanException(
                     "%s already defines how clients read; leave out --reads local".formatted(plan.system()));
         }
-        Containers.requireShortcuts(plan, DefinedStore.toBuild(plan, definition));
+        Containers.requireShortcuts(plan, DefinedSystems.toBuild(plan, definition));
         if (definition.access() instanceof Database database) {
             ConnectedClients.driver(plan, database);
         }
         if (!isSimulated(plan)) {
+            if (!definition.nodes().runsInContainers()) {
+                throw new InvalidPlanException(
+                        "%s runs only in simulation, not in containers; use --cluster sim, or name an image for its nodes"
+                                .formatted(plan.system()));
+            }
             Containers.requireEngine();
         }
     }
 
+    private void requireRoles(TestPlan plan) {
+        Roles described = definition.nodes().roles();
+        if (described.equals(Roles.NONE) != plan.roles().equals(Roles.NONE)
+                || !described.nodes().containsAll(plan.roles().nodes())) {
+            throw new InvalidPlanException(
+                    "the plan does not have the roles of %s; make the plan with ordeal test".formatted(plan.system()));
+        }
+    }
+
     private void requireJava(TestPlan plan) {
-        if (definition.java().isEmpty()) {
+        if (!definition.nodes().runsInSimulation()) {
             throw new InvalidPlanException(
                     "%s runs only in containers, not in simulation; use --cluster docker, or describe its Java program in the field java"
                             .formatted(plan.system()));
@@ -94,7 +120,11 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         if (definition.access() instanceof BuiltInApi(EtcdApi api)) {
             return api.workloads();
         }
-        List<Workload> described = DescribedWorkloads.all(definition.access(), plan.nodes());
+        List<Workload> described = DescribedWorkloads.all(
+                definition.access(),
+                plan.roles().equals(Roles.NONE)
+                        ? plan.nodes()
+                        : plan.roles().serving().size());
         // Without any, the refusal of the usual one says what to add.
         return described.isEmpty() ? DataKind.KEYS.workloads() : described;
     }
@@ -113,7 +143,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
 
     @Override
     public Function<Fault, Optional<String>> refusals(TestPlan plan) {
-        return isSimulated(plan) ? ProgramNodes::refusal : DefinedStore.toBuild(plan, definition)::refusal;
+        return isSimulated(plan) ? ProgramNodes::refusal : DefinedSystems.toBuild(plan, definition)::refusal;
     }
 
     @Override
@@ -121,11 +151,8 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         if (isSimulated(plan)) {
             return "";
         }
-        if (DefinedStore.hasChanged(plan)) {
-            progress.accept("%s has changed; this run uses its earlier text, which is stored in the plan"
-                    .formatted(plan.system()));
-        }
-        return Containers.images(DefinedStore.toBuild(plan, definition), progress);
+        StoreText.change(plan).ifPresent(progress);
+        return Containers.images(DefinedSystems.toBuild(plan, definition), progress);
     }
 
     @Override
@@ -141,7 +168,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         if (!isSimulated(plan)) {
             return Containers.open(
                     plan,
-                    Containers.with(options, DefinedStore.ready(plan, definition)),
+                    Containers.with(options, DefinedSystems.ready(plan, definition)),
                     nodes,
                     progress,
                     clients(plan));
@@ -170,8 +197,9 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
     private OpenCluster withRequests(
             TestPlan plan, Workload tried, Requests requests, HttpCluster cluster, Runnable afterClose) {
         try {
-            HttpCluster served =
-                    requests.notLeader().isEmpty() ? cluster : new LeaderSeekingCluster(cluster, requests.notLeader());
+            HttpCluster served = requests.notLeader().isEmpty()
+                    ? cluster
+                    : new LeaderSeekingCluster(cluster, plan.roles(), requests.notLeader());
             RequestTrial.perform(plan, tried, requests, definition.leader(), served);
             return new OpenCluster(
                     served,

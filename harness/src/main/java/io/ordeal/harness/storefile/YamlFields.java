@@ -4,11 +4,15 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -73,6 +77,30 @@ final class YamlFields {
                 throw isNot(what);
             }
             return text();
+        }
+
+        /** Returns a whole number within limits; {@code what} is as for {@link #isNot}. */
+        int number(int least, int most, String what) {
+            int number = Integer.parseInt(text("[0-9]{1,9}", what));
+            if (number < least || number > most) {
+                throw isNot(what);
+            }
+            return number;
+        }
+
+        int port() {
+            return number(1, 65_535, "a port; write the one inside the container, such as 8080");
+        }
+
+        /** Returns what other code makes of this value, and adds the line to what that code has to object. */
+        <T> T checked(Supplier<T> reading) {
+            try {
+                return reading.get();
+            } catch (InvalidPlanException e) {
+                throw e;
+            } catch (IllegalArgumentException e) {
+                throw problem(String.valueOf(e.getMessage()));
+            }
         }
 
         /** @param what such as {@code a port; write 8080} */
@@ -158,6 +186,51 @@ final class YamlFields {
             }
         });
         return this;
+    }
+
+    /** Refuses the fields of these names. */
+    void refuse(String why, List<String> names) {
+        names.forEach(name -> find(name).ifPresent(field -> {
+            throw field.problem(why);
+        }));
+    }
+
+    SortedMap<String, YamlValue> all() {
+        return Collections.unmodifiableSortedMap(fields);
+    }
+
+    YamlFields without(List<String> names) {
+        var others = new TreeMap<>(fields);
+        names.forEach(others::remove);
+        return new YamlFields(line, others);
+    }
+
+    /**
+     * Returns these fields, and the defaults that they lack.
+     *
+     * @param merged the fields whose own fields have defaults, too
+     */
+    YamlFields over(YamlFields defaults, List<String> merged) {
+        var all = new TreeMap<>(defaults.fields);
+        fields.forEach(
+                (name, own) -> all.merge(name, own, (usual, _) -> merged.contains(name) ? merged(own, usual) : own));
+        return new YamlFields(line, all);
+    }
+
+    private static YamlValue merged(YamlValue own, YamlValue usual) {
+        var tuples = new ArrayList<NodeTuple>();
+        own.fields()
+                .over(usual.fields(), List.of())
+                .fields
+                .forEach((name, value) -> tuples.add(
+                        new NodeTuple(new ScalarNode(Tag.STR, name, null, null, ScalarStyle.PLAIN), value.node())));
+        return new YamlValue(
+                own.name(), new MappingNode(Tag.MAP, true, tuples, own.node().getStartMark(), null, FlowStyle.AUTO));
+    }
+
+    /** Returns the texts of a field that has one, or a list of them; none if it is not there. */
+    List<String> texts(String name) {
+        return find(name).map(YamlValue::texts).orElse(List.of());
     }
 
     Optional<YamlValue> find(String name) {

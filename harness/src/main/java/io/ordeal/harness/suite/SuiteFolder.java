@@ -182,6 +182,8 @@ public record SuiteFolder(Path path) {
                             each.required("workload").textValue(),
                             each.required("system").textValue(),
                             each.path("definition").asText(),
+                            each.path("compose").asText(),
+                            each.path("nodes").asInt(),
                             each.required("faults").textValue())));
             return Optional.of(new SuitePlan(
                     PlanJson.read(json.required("settings").toString()),
@@ -214,6 +216,12 @@ public record SuiteFolder(Path path) {
                     combinations.addObject().put("workload", each.workload()).put("system", each.system());
             if (!each.definition().isEmpty()) {
                 written.put("definition", each.definition());
+            }
+            if (!each.compose().isEmpty()) {
+                written.put("compose", each.compose());
+            }
+            if (each.nodes() > 0) {
+                written.put("nodes", each.nodes());
             }
             written.put("faults", each.faults());
         }

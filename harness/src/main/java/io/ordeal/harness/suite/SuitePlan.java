@@ -41,7 +41,8 @@ public record SuitePlan(TestPlan settings, List<Combination> combinations, long 
     public TestPlan plan(long run) {
         Combination combination = combination(run);
         TestPlan own = combination.in(settings);
-        return swarm.plan(own, SupportedFaults.of(own, combination.faults(), _ -> {}), seed + round(run));
+        Swarm drawn = combination.nodes() == 0 ? swarm : swarm.keeping(List.of(Swarm.Setting.NODES));
+        return drawn.plan(own, SupportedFaults.of(own, combination.faults(), _ -> {}), seed + round(run));
     }
 
     /** Returns the plans to check before the suite starts: one for each workload on each system, and each combination of a store file. */

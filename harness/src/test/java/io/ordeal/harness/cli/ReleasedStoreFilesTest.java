@@ -9,6 +9,7 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.storefile.BuiltInApi;
 import io.ordeal.harness.storefile.ClientProgram;
 import io.ordeal.harness.storefile.Database;
+import io.ordeal.harness.storefile.EqualNodes;
 import io.ordeal.harness.storefile.NodeImage;
 import io.ordeal.harness.storefile.Requests;
 import io.ordeal.harness.storefile.StoreDefinition;
@@ -79,8 +80,9 @@ class ReleasedStoreFilesTest {
     @Test
     void clientProgramAndVersionsAreRead() throws IOException {
         StoreDefinition store = StoreDefinition.parse(text("client.yaml"));
-        assertThat(store.versions()).containsExactly(new NodeImage("shop:1", false), new NodeImage(".", true));
-        assertThat(store.canDowngrade()).isFalse();
+        var program = ((EqualNodes) store.nodes()).program();
+        assertThat(program.versions()).containsExactly(new NodeImage("shop:1", false), new NodeImage(".", true));
+        assertThat(program.canDowngrade()).isFalse();
         var client = (ClientProgram) store.access();
         assertThat(client.command())
                 .extracting(Template::text)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.docker.system.ImageSource;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.NodeAddress;
+import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
@@ -35,8 +36,8 @@ class DefinedStoreTest {
         return new NodeAddress(new NodeName("n" + number), "192.0.2." + number, 8080, 8080);
     }
 
-    private static DefinedStore store(String definition) {
-        return DefinedStore.toBuild(
+    private static OtherImage store(String definition) {
+        return DefinedSystems.toBuild(
                 TestPlan.builder().system("store.yaml", SHOP + definition).build(),
                 StoreDefinition.parse(SHOP + definition));
     }
@@ -75,23 +76,23 @@ class DefinedStoreTest {
                 .system(file.toString(), Files.readString(file))
                 .build()
                 .ranOn("shop:7");
-        assertThat(DefinedStore.toBuild(ran, StoreDefinition.parse(ran.definition()))
+        assertThat(DefinedSystems.toBuild(ran, StoreDefinition.parse(ran.definition()))
                         .images()
                         .getFirst())
                 .isInstanceOfSatisfying(ImageSource.Folder.class, built -> {
                     assertThat(built.path()).isEqualTo(folder.resolve("server"));
                     assertThat(built.image()).startsWith("ordeal/own-server:");
                 });
-        assertThat(DefinedStore.ready(ran, StoreDefinition.parse(ran.definition()))
+        assertThat(DefinedSystems.ready(ran, StoreDefinition.parse(ran.definition()))
                         .images()
                         .getFirst())
                 .isEqualTo(new ImageSource.Named("shop:7"));
-        assertThat(DefinedStore.hasChanged(ran)).isFalse();
+        assertThat(StoreText.change(ran)).isEmpty();
         Files.writeString(file, "port: 9090\n");
-        assertThat(DefinedStore.hasChanged(ran)).isTrue();
+        assertThat(StoreText.change(ran)).isPresent();
         Files.delete(file);
-        assertThat(DefinedStore.hasChanged(ran)).isFalse();
-        assertThat(DefinedStore.toBuild(ran, StoreDefinition.parse(ran.definition()))
+        assertThat(StoreText.change(ran)).isEmpty();
+        assertThat(DefinedSystems.toBuild(ran, StoreDefinition.parse(ran.definition()))
                         .images()
                         .getFirst())
                 .isEqualTo(new ImageSource.Named("shop:7"));
@@ -99,7 +100,7 @@ class DefinedStoreTest {
 
     @Test
     void faultsOfPreparedImagesAreRefused() {
-        DefinedStore store = store("image: shop:1");
+        OtherImage store = store("image: shop:1");
         assertThat(store.refusal(Fault.parse("kill all"))).isEmpty();
         assertThat(store.refusal(Fault.parse("partition halves"))).isEmpty();
         assertThat(store.refusal(Fault.parse("clock all jump +1s"))).isEmpty();

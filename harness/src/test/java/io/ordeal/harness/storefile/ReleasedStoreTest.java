@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.docker.system.ImageSource;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.NodeAddress;
+import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
@@ -34,8 +35,8 @@ class ReleasedStoreTest {
         List<NodeAddress> nodes = List.of(node(1), node(2));
         var launch = new Launch(nodes.getLast(), nodes, "/data", false);
         String text = Files.readString(Path.of(FILE));
-        DefinedStore store =
-                DefinedStore.toBuild(TestPlan.builder().system(FILE, text).build(), StoreDefinition.parse(text));
+        OtherImage store =
+                DefinedSystems.toBuild(TestPlan.builder().system(FILE, text).build(), StoreDefinition.parse(text));
         assertThat(String.join(" ", store.arguments(launch)))
                 .isEqualTo("--name n2 --listen-client-urls http://0.0.0.0:2379"
                         + " --advertise-client-urls http://192.0.2.2:2379"

@@ -107,7 +107,9 @@ class RequestTrialTest {
             var only = new OnlyLeaderServes(inner, new NodeName("n2"), 421, "not the leader");
             assertThatThrownBy(() -> perform(plan(ETCD), only)).hasMessageContaining("n1 answers GET");
             var cluster = new LeaderSeekingCluster(
-                    only, ((Requests) StoreDefinition.parse(plan.definition()).access()).notLeader());
+                    only,
+                    plan.roles(),
+                    ((Requests) StoreDefinition.parse(plan.definition()).access()).notLeader());
             perform(plan, cluster);
             TestRun.perform(
                     plan,

@@ -31,9 +31,13 @@ class StoreDefinitionTest {
             """;
 
     private static List<String> command(String command) {
-        return StoreDefinition.parse(SHORTEST + "command: " + command + "\n").command().stream()
+        return program(StoreDefinition.parse(SHORTEST + "command: " + command + "\n")).command().stream()
                 .map(Template::text)
                 .toList();
+    }
+
+    private static NodeProgram program(StoreDefinition store) {
+        return ((EqualNodes) store.nodes()).program();
     }
 
     private static OperationRequest request(StoreDefinition store, String name) {
@@ -43,11 +47,11 @@ class StoreDefinitionTest {
     @Test
     void fourFieldsAreEnough() {
         StoreDefinition store = StoreDefinition.parse(SHORTEST);
-        assertThat(store.versions()).containsExactly(new NodeImage("shop:1.10", false));
-        assertThat(store.command()).isEmpty();
+        assertThat(program(store).versions()).containsExactly(new NodeImage("shop:1.10", false));
+        assertThat(program(store).command()).isEmpty();
         assertThat(store.ready()).isEqualTo("/keys/ready");
         assertThat(((Requests) store.access()).operations()).containsOnlyKeys("read", "write");
-        assertThat(store.peer().fill(Map.of("host", "192.0.2.1", "port", "8080")))
+        assertThat(program(store).peer().fill(Map.of("host", "192.0.2.1", "port", "8080")))
                 .isEqualTo("192.0.2.1:8080");
     }
 
@@ -55,9 +59,10 @@ class StoreDefinitionTest {
     void versionsAreImagesOrFolders() {
         String rest = SHORTEST.substring(SHORTEST.indexOf("port"));
         StoreDefinition store = StoreDefinition.parse("versions: [shop:1.9, {build: .}]\ndowngrades: false\n" + rest);
-        assertThat(store.versions()).containsExactly(new NodeImage("shop:1.9", false), new NodeImage(".", true));
-        assertThat(store.canDowngrade()).isFalse();
-        assertThat(StoreDefinition.parse(SHORTEST).canDowngrade()).isTrue();
+        assertThat(program(store).versions())
+                .containsExactly(new NodeImage("shop:1.9", false), new NodeImage(".", true));
+        assertThat(program(store).canDowngrade()).isFalse();
+        assertThat(program(StoreDefinition.parse(SHORTEST)).canDowngrade()).isTrue();
         assertThatThrownBy(() -> StoreDefinition.parse(SHORTEST + "versions: [shop:1, shop:2]\n"))
                 .hasMessage("line 5: versions: there is image, too; remove one of them");
         assertThatThrownBy(() -> StoreDefinition.parse("versions: [shop:1, shop:1]\n" + rest))
@@ -102,7 +107,8 @@ class StoreDefinitionTest {
 
     @Test
     void folderOfTheDataHasAWholePath() {
-        assertThat(StoreDefinition.parse(SHORTEST + "data: /var/lib/shop\n").data())
+        assertThat(program(StoreDefinition.parse(SHORTEST + "data: /var/lib/shop\n"))
+                        .data())
                 .contains("/var/lib/shop");
         assertThatThrownBy(() -> StoreDefinition.parse(SHORTEST + "data: shop\n"))
                 .isInstanceOf(InvalidPlanException.class)
@@ -128,7 +134,7 @@ class StoreDefinitionTest {
                             + (example.contains("SELECT")
                                     ? "jdbc: jdbc:h2:mem\ndriver: h2.jar"
                                     : "write: PUT /$key $value");
-            assertThat(StoreDefinition.parse(file).port()).isPositive();
+            assertThat(program(StoreDefinition.parse(file)).port()).isPositive();
         }
         assertThat(DataKind.allOperations())
                 .allSatisfy(operation -> assertThat(manual)
@@ -191,8 +197,8 @@ class StoreDefinitionTest {
             })
     void otherSpellingsMeanTheSame(String text) {
         StoreDefinition store = StoreDefinition.parse(text);
-        assertThat(store.versions()).containsExactly(new NodeImage("shop:1.10", false));
-        assertThat(store.port()).isEqualTo(8080);
+        assertThat(program(store).versions()).containsExactly(new NodeImage("shop:1.10", false));
+        assertThat(program(store).port()).isEqualTo(8080);
         assertThat(request(store, "read").call(Map.of("key", "r1")).target()).isEqualTo("/keys/r1");
         assertThat(request(store, "write")
                         .call(Map.of("key", "r1", "value", "7"))
@@ -204,7 +210,7 @@ class StoreDefinitionTest {
     void textIsKeptAsItIsWritten() {
         StoreDefinition store =
                 StoreDefinition.parse(SHORTEST + "environment: {VERSION: 1.10, FLAG: no, MODE: 0755, PRICE: $$5}\n");
-        assertThat(store.environment().values().stream().map(value -> value.fill(Map.of())))
+        assertThat(program(store).environment().values().stream().map(value -> value.fill(Map.of())))
                 .containsExactly("no", "0755", "$5", "1.10");
     }
 
@@ -248,7 +254,7 @@ class StoreDefinitionTest {
     void mistakeIsNamedWithItsLineAndTheRemedy(String correct, String wrong, String message) {
         String text = SHORTEST.replace(correct, wrong);
         if (message == null) {
-            assertThat(StoreDefinition.parse(text).port()).isEqualTo(8080);
+            assertThat(program(StoreDefinition.parse(text)).port()).isEqualTo(8080);
         } else {
             assertThatThrownBy(() -> StoreDefinition.parse(text))
                     .isInstanceOf(InvalidPlanException.class)

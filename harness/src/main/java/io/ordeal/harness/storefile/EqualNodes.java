@@ -1,0 +1,54 @@
+package io.ordeal.harness.storefile;
+
+import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Nodes that all run the same program, and all serve clients.
+ *
+ * @param count their number; empty if the file leaves it to the plan
+ */
+public record EqualNodes(NodeProgram program, Optional<Integer> count) implements NodeLayout {
+
+    static EqualNodes parse(YamlFields fields) {
+        fields.refuse(
+                "needs `roles:` or `compose:`; without them, all nodes serve clients and get faults",
+                List.of("serving", "spare"));
+        if (NodeImage.parse(fields).isEmpty() && fields.find("java").isEmpty()) {
+            throw new InvalidPlanException(
+                    "line 1: needs either an image, such as image: shop:1, or the folder of a Dockerfile, such as build: ., or a Compose file, such as compose: compose.yaml"
+                            + "; to simulate a Java store, use the field java instead");
+        }
+        return new EqualNodes(
+                NodeProgram.parse(fields, Placeholders.OF_CLUSTER, NodeProgram.portField(fields)),
+                fields.find("nodes").map(RoleFields::count));
+    }
+
+    @Override
+    public Roles roles() {
+        return Roles.NONE;
+    }
+
+    @Override
+    public boolean runsInContainers() {
+        return !program.versions().isEmpty();
+    }
+
+    @Override
+    public boolean runsInSimulation() {
+        return program.java().isPresent();
+    }
+
+    @Override
+    public int port(NodeName node) {
+        return program.port();
+    }
+
+    @Override
+    public Template peer(NodeName node) {
+        return program.peer();
+    }
+}

@@ -1,0 +1,80 @@
+package io.ordeal.harness.storefile;
+
+import io.ordeal.harness.cluster.Clusters;
+import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.harness.plan.TestPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What a plan holds of a store file, so that a stored run does not need the file.
+ *
+ * @param file its path, relative to the working directory
+ * @param compose the resolved text of its Compose file; empty if it names none
+ */
+public record StoreText(String file, String text, String compose) {
+
+    /**
+     * Reads a store file and its Compose file, with the variables of this process.
+     *
+     * @throws InvalidPlanException if one of them is wrong; the message names the line
+     */
+    public static StoreText read(String file) throws IOException {
+        String text = StoreDefinition.text(Files.readAllBytes(Path.of(file)));
+        return new StoreText(file, text, resolve(file, text));
+    }
+
+    private static String resolve(String file, String text) {
+        return ComposedNodes.resolve(YamlFields.parse(text), folder(file), System.getenv());
+    }
+
+    /** Returns the folder to which the paths in a store file are relative. */
+    static Path folder(String file) {
+        return Objects.requireNonNull(Path.of(file).toAbsolutePath().resolveSibling("."))
+                .normalize();
+    }
+
+    /**
+     * Lets a plan test this store, with the nodes, the roles and the time for a failover that the file names.
+     *
+     * @throws InvalidPlanException if the file is wrong; the message names the line
+     */
+    public TestPlan.Builder applyTo(TestPlan.Builder plan) {
+        TestPlan bare = in(TestPlan.builder().faults("none")).build();
+        return Clusters.system(bare).shape().applyTo(in(plan));
+    }
+
+    private TestPlan.Builder in(TestPlan.Builder plan) {
+        return plan.system(file, text).compose(compose);
+    }
+
+    /** Returns a line that names the file which is no longer what a plan holds; empty if the files are the same, or are not here. */
+    static Optional<String> change(TestPlan plan) {
+        String file = plan.system();
+        String changed = "%s has changed; this run uses its earlier text, which is stored in the plan";
+        try {
+            if (!StoreDefinition.text(Files.readAllBytes(Path.of(file))).equals(plan.definition())) {
+                return Optional.of(changed.formatted(file));
+            }
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of(changed.formatted(file));
+        }
+        return hasSameCompose(plan)
+                ? Optional.empty()
+                : Optional.of(changed.formatted("the Compose file of " + file + ", or a variable that it uses,"));
+    }
+
+    private static boolean hasSameCompose(TestPlan plan) {
+        try {
+            return resolve(plan.system(), plan.definition()).equals(plan.compose());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
