@@ -86,9 +86,17 @@ public record OperationRequest(
             throw request.isNot(
                     "a request; write the method, the path and, if there is one, the body, such as PUT /keys/$key $value");
         }
-        Template.parse(request, names).requireAll(request, required);
+        List<String> allowed =
+                Stream.concat(names.stream(), Stream.of(Template.HASHED)).toList();
+        Template line = Template.parse(request, allowed);
         var headers = new TreeMap<String, Template>();
-        fields.templates("headers", names).forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
+        fields.templates("headers", allowed)
+                .forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
+        line.requireAll(
+                request,
+                required.stream()
+                        .filter(name -> headers.values().stream().noneMatch(header -> header.has(name)))
+                        .toList());
         return new OperationRequest(
                 request.line(),
                 parts[0],

@@ -2,11 +2,16 @@ package io.ordeal.harness.storefile;
 
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +27,11 @@ public record Template(String text) {
     /** Stands for all JSON pointers among the names of placeholders, such as <code>${/message/id}</code>. */
     static final String IN_ANSWER = "{/...}";
 
+    /** Among the names of placeholders, allows the MD5 of each other one, such as <code>${md5:old}</code>. That is the ETag of an object in S3. */
+    static final String HASHED = "{md5:...}";
+
+    private static final String MD5 = "md5:";
+
     /** @throws InvalidPlanException if there is a placeholder that is not among {@code names} */
     static Template parse(YamlValue value, List<String> names) {
         return parse(value, value.text(), names);
@@ -30,13 +40,22 @@ public record Template(String text) {
     static Template parse(YamlValue value, String text, List<String> names) {
         PLACEHOLDER.matcher(text).results().forEach(found -> {
             String name = found.group(1) != null ? found.group(1) : found.group(2);
-            if (!found.group().equals("$$")
-                    && (name == null || !names.contains(name.startsWith("/") ? IN_ANSWER : name))) {
+            if (!found.group().equals("$$") && (name == null || !isAmong(name, names))) {
                 throw value.problem("there is no %s here, only $%s; write $$ for a dollar sign"
-                        .formatted(name == null ? "placeholder after $" : "$" + name, String.join(", $", names)));
+                        .formatted(
+                                name == null ? "placeholder after $" : "$" + name,
+                                names.stream()
+                                        .filter(each -> !each.equals(HASHED))
+                                        .collect(Collectors.joining(", $"))));
             }
         });
         return new Template(text);
+    }
+
+    private static boolean isAmong(String name, List<String> names) {
+        return name.startsWith(MD5)
+                ? names.contains(HASHED) && names.contains(name.substring(MD5.length()))
+                : names.contains(name.startsWith("/") ? IN_ANSWER : name);
     }
 
     void requireAll(YamlValue value, List<String> names) {
@@ -47,7 +66,7 @@ public record Template(String text) {
 
     /** Returns whether it has this placeholder. */
     public boolean has(String name) {
-        return names().contains(name);
+        return names().contains(name) || names().contains(MD5 + name);
     }
 
     /** Returns its placeholders, in their order. */
@@ -62,9 +81,20 @@ public record Template(String text) {
     /** Returns the text with a value for each placeholder. */
     public String fill(Map<String, ?> values) {
         return replace(name -> {
-            Object value = values.get(name);
-            return value == null ? "" : value.toString();
+            boolean isHashed = name.startsWith(MD5);
+            Object value = values.get(isHashed ? name.substring(MD5.length()) : name);
+            String filled = value == null ? "" : value.toString();
+            return isHashed ? md5(filled) : filled;
         });
+    }
+
+    private static String md5(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no MD5", e);
+        }
     }
 
     /** Returns the text with question marks for placeholders, as JDBC has them. */

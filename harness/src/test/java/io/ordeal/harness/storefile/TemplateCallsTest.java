@@ -77,6 +77,22 @@ class TemplateCallsTest {
                 .isEqualTo(new Call("POST", "/r1", "{\"v\": 7}").json().with("x-who", "me"));
     }
 
+    /** The hash is what md5sum prints for "1". */
+    @Test
+    void conditionMayBeAHeaderWithTheMd5OfTheOldValue() {
+        String s3 = SHOP + "cas: {request: PUT /$key $value, headers: {If-Match: '\"${md5:old}\"'}, refused: 412}\n";
+        assertThat(send(s3, "cas", List.of(1L, 7L)).call())
+                .isEqualTo(new Call("PUT", "/r1", "7")
+                        .with("content-type", "text/plain")
+                        .with("if-match", "\"c4ca4238a0b923820dcc509a6f75849b\""));
+        assertThatThrownBy(() -> StoreDefinition.parse(s3.replace("md5:old", "md5:value")))
+                .hasMessageContaining("$old is missing");
+        assertThatThrownBy(() -> StoreDefinition.parse(s3.replace("md5:old", "md5:olt")))
+                .hasMessageContaining("there is no $md5:olt here");
+        assertThatThrownBy(() -> StoreDefinition.parse(SHOP + "command: serve ${md5:node}\n"))
+                .hasMessageContaining("there is no $md5:node here");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "200, 7, OK, 7",
