@@ -7,7 +7,7 @@ import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.cluster.Wire;
-import io.ordeal.nemesis.member.HostProvisioner;
+import io.ordeal.nemesis.member.EtcdHosts;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Containers that join a running cluster, and leave it. The files of a node are kept before its containers are removed. */
-final class DockerHostProvisioner implements HostProvisioner {
+final class DockerHostProvisioner implements EtcdHosts {
 
     /** A node learns of its removal sooner than this, unless it is unreachable. */
     private static final Duration GRACE = Duration.ofSeconds(3);

@@ -2,14 +2,14 @@ package io.ordeal.docker.cluster;
 
 import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Polling;
-import io.ordeal.nemesis.member.HostProvisioner;
+import io.ordeal.nemesis.member.EtcdHosts;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The hosts of a cluster whose members cannot be changed. */
-record FixedMembers(List<NodeName> nodes) implements HostProvisioner {
+record FixedMembers(List<NodeName> nodes) implements EtcdHosts {
 
     private static DockerProblem refused() {
         return new DockerProblem("the members of this cluster cannot be changed");

@@ -6,7 +6,7 @@ import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Target;
-import io.ordeal.nemesis.member.HostProvisioner;
+import io.ordeal.nemesis.member.EtcdHosts;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.api.Response;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Creates and destroys simulated hosts. Virtual time passes while a call blocks. */
-record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline timeline) implements HostProvisioner {
+record SimHostProvisioner(SimulatedCluster cluster, SimHosts hosts, Timeline timeline) implements EtcdHosts {
 
     /** Longest time in which a node learns of its removal, unless it is isolated. */
     private static final Duration GRACE = Duration.ofSeconds(2);

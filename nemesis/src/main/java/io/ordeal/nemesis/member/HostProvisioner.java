@@ -8,43 +8,14 @@ import java.util.Optional;
 /** Creates and destroys the hosts of a cluster, for changes of its members. All calls block until they are done. */
 public interface HostProvisioner {
 
-    record Response(int status, String body) {}
-
-    /** Returns the registered hosts, by name. */
+    /** Returns the registered hosts whose membership can change, by name. */
     List<NodeName> nodes();
 
     /** Returns the node that considers itself leader, in the highest term. */
     Optional<NodeName> leader();
 
-    /**
-     * Sends an HTTP request to a node. Empty if there is no response in time.
-     *
-     * @param json body of the request; empty for none
-     */
-    Optional<Response> request(NodeName node, String method, String target, String json, Duration timeout);
-
-    /** Sends the same request with the credentials of the root user, which a cluster with authentication wants for changes. */
-    default Optional<Response> requestAsRoot(
-            NodeName node, String method, String target, String json, Duration timeout) {
-        return request(node, method, target, json, timeout);
-    }
-
-    /** Returns the URL at which other members reach a host, such as {@code http://10.0.0.11:2380}. */
-    String peerUrl(NodeName node);
-
     /** Creates a host with an empty disk and a name that was never used. No server runs on it yet. */
     NodeName create();
-
-    /**
-     * Starts the server on a new host.
-     *
-     * @param id of the new member
-     * @param peerUrls of all members, including the new one
-     */
-    void start(NodeName node, String id, List<String> peerUrls);
-
-    /** Whether a new node is a voting member. */
-    boolean hasVote(NodeName node);
 
     /** Makes a new node known to clients and faults. */
     void register(NodeName node);

@@ -42,7 +42,7 @@ record MemberList(List<Member> members) {
     }
 
     /** Returns the members that have no host: it was destroyed, or never started. */
-    List<String> idsWithoutHost(HostProvisioner hosts) {
+    List<String> idsWithoutHost(EtcdHosts hosts) {
         List<String> there = hosts.nodes().stream().map(hosts::peerUrl).toList();
         return members.stream()
                 .filter(member -> !there.contains(member.peerUrl()))
@@ -51,7 +51,7 @@ record MemberList(List<Member> members) {
     }
 
     /** Returns the names of the members, or their ids if they have no host. */
-    String text(HostProvisioner hosts) {
+    String text(EtcdHosts hosts) {
         String names = hosts.nodes().stream()
                 .filter(node -> idAt(hosts.peerUrl(node)).isPresent())
                 .map(NodeName::value)

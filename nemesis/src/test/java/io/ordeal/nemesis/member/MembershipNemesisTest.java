@@ -85,7 +85,7 @@ class MembershipNemesisTest {
     }
 
     /** Hosts of a cluster whose members change at once, unless it refuses that. Time passes only while a call sleeps. */
-    private static final class Hosts implements HostProvisioner {
+    private static final class Hosts implements EtcdHosts {
 
         private final TreeSet<NodeName> nodes = new TreeSet<>(List.of(name(1), name(2), name(3)));
         private final TreeSet<NodeName> members = new TreeSet<>(nodes);
