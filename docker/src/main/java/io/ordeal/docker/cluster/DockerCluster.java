@@ -16,6 +16,7 @@ import io.ordeal.docker.node.ContainerCommand;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.docker.system.NodeAccess.CommandResult;
 import io.ordeal.docker.system.ServiceSystem;
@@ -68,8 +69,14 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
      *
      * @param logs the folder for the nodes' files in the end: {@code <node>/server.log}, and event logs
      * @param shortcuts for the nodes, if the system supports them
+     * @param members the commands that change the members, if the system has no API for that
      */
-    public record Setup(SystemUnderTest system, int nodes, Path logs, List<Shortcut> shortcuts) {
+    public record Setup(
+            SystemUnderTest system, int nodes, Path logs, List<Shortcut> shortcuts, Optional<MemberCommands> members) {
+
+        public Setup(SystemUnderTest system, int nodes, Path logs, List<Shortcut> shortcuts) {
+            this(system, nodes, logs, shortcuts, Optional.empty());
+        }
 
         public Setup(SystemUnderTest system, int nodes, Path logs) {
             this(system, nodes, logs, List.of());
@@ -89,6 +96,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
     private final Timeline timeline;
     private final SortedMap<NodeName, ContainerNode> nodes;
     private final NodeFactory factory;
+    private final DockerHostProvisioner hosts;
     private final RollingUpgrade versions;
     private final Injector injector;
     private final Map<Class<?>, Optional<String>> hostRefusals = new ConcurrentHashMap<>();
@@ -112,13 +120,23 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
                 setup.system() instanceof ServiceSystem services
                         ? factory.make(services, progress)
                         : factory.launch(setup.nodes()));
-        var hosts = new DockerHostProvisioner(nodes, factory, setup.logs());
+        this.hosts = new DockerHostProvisioner(nodes, factory, setup.logs());
         boolean canDowngrade = setup.system() instanceof OtherImage other && other.canDowngrade();
         this.versions = new RollingUpgrade(nodes, factory, canDowngrade, setup.logs());
-        this.injector = new Injector(nodes, new MembershipNemesis(hosts, CHANGE), versions::change);
+        this.injector = new Injector(nodes, membership(), versions::change);
         if (setup.system() instanceof ServiceSystem services) {
             injector.retryStarts(node -> services.serviceOf(node).mayNeedOthers());
         }
+    }
+
+    private MembershipNemesis membership() {
+        return setup.members()
+                .map(commands -> {
+                    var changing = new DockerCommandHosts(hosts, nodes, factory, commands);
+                    return new MembershipNemesis(
+                            changing, commands.rules(changing.nodes().size()), CHANGE);
+                })
+                .orElseGet(() -> new MembershipNemesis(hosts, CHANGE));
     }
 
     /**
@@ -282,9 +300,18 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
     @Override
     public void observe(Consumer<ClusterView> seen) {
         Thread.startVirtualThread(() -> {
-            ClusterView view = versions.addTo(ClusterObserver.view(nodes));
+            ClusterView view = versions.addTo(ClusterObserver.view(nodes)).withoutDisk(stateless());
             deliver(() -> seen.accept(view));
         });
+    }
+
+    /** Returns the nodes of a cluster with roles that have no data folder. */
+    private List<NodeName> stateless() {
+        return nodes.values().stream()
+                .filter(node -> setup.system() instanceof ServiceSystem
+                        && node.disk().folderProblem().isPresent())
+                .map(ContainerNode::name)
+                .toList();
     }
 
     @Override
@@ -299,6 +326,9 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
 
     @Override
     public Optional<String> refusal(Fault fault) {
+        if (fault instanceof Fault.OfMembers change && setup.members().isPresent()) {
+            return setup.members().get().refusal(change);
+        }
         if (fault instanceof Fault.FailDisks(var _, DiskFault.FileDamage _)) {
             return problem(ContainerNode::damageProblem);
         }
@@ -425,6 +455,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
         try {
             if (keepsFiles) {
                 Parallel.each(nodes.values(), node -> node.keepFiles(setup.logs()));
+                hosts.keepFilesOfJoining();
             }
             nodes.values().forEach(node -> node.shell().close());
         } finally {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Containers that join a running cluster, and leave it. The files of a node are kept before its containers are removed. */
 final class DockerHostProvisioner implements EtcdHosts {
@@ -58,7 +59,7 @@ final class DockerHostProvisioner implements EtcdHosts {
         return ClusterObserver.leaders(nodes.values()).stream().findFirst();
     }
 
-    private ContainerNode node(NodeName name) {
+    ContainerNode node(NodeName name) {
         ContainerNode node = joining.containsKey(name) ? joining.get(name) : nodes.get(name);
         if (node == null) {
             throw new DockerProblem("there is no node " + name);
@@ -86,30 +87,48 @@ final class DockerHostProvisioner implements EtcdHosts {
 
     @Override
     public String peerUrl(NodeName name) {
+        return address(name).peerUrl();
+    }
+
+    NodeAddress address(NodeName name) {
         Pods.Pod pod = prepared.get(name);
-        return (pod != null ? pod.member() : node(name).member()).peerUrl();
+        return pod != null ? pod.member() : node(name).member();
     }
 
     @Override
     public NodeName create() {
         made++;
-        var name = new NodeName("n" + made);
+        return create(new NodeName("n" + made));
+    }
+
+    NodeName create(NodeName name) {
         prepared.put(name, factory.pod(name));
         return name;
     }
 
     @Override
     public void start(NodeName newcomer, String id, List<String> peerUrls) {
+        joining(newcomer, pod -> {
+                    var members = new ArrayList<NodeAddress>();
+                    peerUrls.forEach(url -> members.add(member(URI.create(url).getHost(), pod, members.size())));
+                    return factory.newcomer(pod, members);
+                })
+                .start();
+    }
+
+    /** Returns a new node, and makes its container the first time. */
+    ContainerNode joining(NodeName newcomer, Function<Pods.Pod, ContainerNode> make) {
         Pods.Pod pod = prepared.get(newcomer);
-        if (pod == null) {
-            throw new DockerProblem("nothing is prepared for " + newcomer);
+        if (pod != null) {
+            joining.put(newcomer, make.apply(pod));
+            prepared.remove(newcomer);
         }
-        var members = new ArrayList<NodeAddress>();
-        peerUrls.forEach(url -> members.add(member(URI.create(url).getHost(), pod, members.size())));
-        ContainerNode node = factory.newcomer(pod, members);
-        prepared.remove(newcomer);
-        joining.put(newcomer, node);
-        node.start();
+        return node(newcomer);
+    }
+
+    /** Keeps the logs of the new nodes that have not become members. */
+    void keepFilesOfJoining() {
+        List.copyOf(joining.values()).forEach(node -> node.keepFiles(logs));
     }
 
     /** A member whose container is lost gets a made-up name: others know it by its address. */

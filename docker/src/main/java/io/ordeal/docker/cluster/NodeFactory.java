@@ -20,6 +20,7 @@ import io.ordeal.docker.node.PacketFilter;
 import io.ordeal.docker.node.StartPatience;
 import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.Launch;
+import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.Service;
 import io.ordeal.docker.system.ServiceSystem;
@@ -63,6 +64,7 @@ final class NodeFactory {
     private final Set<NodeName> remote = ConcurrentHashMap.newKeySet();
 
     private Optional<Pods> pods = Optional.empty();
+    private Optional<MemberCommands> joining = Optional.empty();
 
     /** @param image name of the image that was built for the system, with the tools for faults */
     NodeFactory(Engine engine, RunLock run, SystemUnderTest system, List<Shortcut> shortcuts, String image) {
@@ -210,6 +212,12 @@ final class NodeFactory {
     /** Makes a node that joins {@code members}, itself among them, without starting its process. */
     ContainerNode newcomer(Pod pod, List<NodeAddress> members) {
         return node(pod, new Launch(pod.member(), members, ContainerNode.FOLDER, true));
+    }
+
+    /** Does the same, with the arguments and the variables that commands for members give to new nodes. */
+    ContainerNode newcomer(Pod pod, List<NodeAddress> members, MemberCommands commands) {
+        joining = Optional.of(commands);
+        return newcomer(pod, members);
     }
 
     /**
@@ -381,13 +389,17 @@ final class NodeFactory {
     }
 
     private List<String> variables(Launch launch) {
-        return systemOf(launch.self().name()).environment(launch).entrySet().stream()
+        var variables = new TreeMap<>(systemOf(launch.self().name()).environment(launch));
+        joining.filter(_ -> launch.joins()).ifPresent(commands -> variables.putAll(commands.environment(launch)));
+        return variables.entrySet().stream()
                 .map(variable -> variable.getKey() + "=" + variable.getValue())
                 .toList();
     }
 
     private List<String> arguments(Launch launch) {
-        var arguments = new ArrayList<>(system.arguments(launch));
+        var arguments = new ArrayList<>(joining.filter(_ -> launch.joins())
+                .flatMap(commands -> commands.arguments(launch))
+                .orElseGet(() -> system.arguments(launch)));
         arguments.addAll(system.testArguments());
         if (system instanceof SystemUnderTest.EventLog log) {
             arguments.addAll(log.eventLogArguments(ContainerNode.EVENTS));

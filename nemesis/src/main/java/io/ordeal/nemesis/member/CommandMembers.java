@@ -85,7 +85,8 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
     public boolean settle(long end, Map<String, Object> facts) {
         if (pending.isPresent()) {
             MemberChange change = pending.get();
-            if (repeat(() -> Optional.of(change).filter(_ -> change.advance(end)), end).isPresent()) {
+            if (repeat(() -> Optional.of(change).filter(_ -> change.advance(end)), end)
+                    .isPresent()) {
                 pending = Optional.empty();
             }
             facts.put(change.node().value(), change.state());
@@ -131,8 +132,7 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
     /** No change begins with a list that could not confirm it. */
     private boolean isListWorking(long end) {
         return !rules.has(LIST)
-                || repeat(() -> commands.findList(hosts.nodes(), end), end)
-                        .isPresent();
+                || repeat(() -> commands.findList(hosts.nodes(), end), end).isPresent();
     }
 
     @Override
@@ -215,8 +215,8 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
                 .filter(node -> hosts.nodes().contains(node) && !leader.equals(Optional.of(node)))
                 .findFirst();
         long begun = hosts.nanos();
-        Optional<Order> order = target.flatMap(
-                node -> (rules.withId().contains(TRANSFER) ? id(TRANSFER, node, end) : Optional.of(""))
+        Optional<Order> order =
+                target.flatMap(node -> (rules.withId().contains(TRANSFER) ? id(TRANSFER, node, end) : Optional.of(""))
                         .map(id -> new Order(TRANSFER, node, id)));
         if (order.isEmpty() || !commands.inOthers(order.get(), end)) {
             return false;

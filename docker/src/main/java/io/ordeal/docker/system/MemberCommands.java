@@ -1,0 +1,48 @@
+package io.ordeal.docker.system;
+
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.member.CommandHosts.Order;
+import io.ordeal.nemesis.member.MemberCommand;
+import io.ordeal.nemesis.member.MemberRules;
+import io.ordeal.nemesis.topology.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The commands that change the members of a store, and how a new node starts. */
+public interface MemberCommands {
+
+    /** Returns the role whose members change; empty if all nodes are equal. */
+    Optional<Role> role();
+
+    /** @param members with which the run begins */
+    MemberRules rules(int members);
+
+    /**
+     * Returns the words of a command.
+     *
+     * @param subject the node of the order, among the nodes of the cluster
+     * @param runner the node in which the command runs
+     */
+    List<String> words(Order order, Launch subject, NodeAddress runner);
+
+    /** Returns the arguments of a new node; empty if it has the usual ones. */
+    Optional<List<String>> arguments(Launch launch);
+
+    /** Returns the variables that a new node has in addition to the usual ones, or instead of them. */
+    SortedMap<String, String> environment(Launch launch);
+
+    /** Returns why these commands cannot make a change; empty if they can. */
+    default Optional<String> refusal(Fault.OfMembers change) {
+        MemberRules rules = rules(1);
+        return switch (change) {
+            case Fault.Transfer _ ->
+                Optional.of("`members` has no command `transfer`")
+                        .filter(_ -> !rules.commands().contains(MemberCommand.TRANSFER));
+            case Fault.Replace _ ->
+                Optional.of("no member may lose its disk; see `replace` under `members`")
+                        .filter(_ -> !rules.mayLoseDisks());
+            case Fault.Grow _, Fault.Shrink _, Fault.RestoreMembers _ -> Optional.empty();
+        };
+    }
+}
