@@ -69,8 +69,8 @@ final class RunOptions {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description = "How long each run performs operations under faults (default "
-                    + TestPlan.DEFAULT_TIME_LIMIT_SECONDS + "s)")
-    private Duration timeLimit = Duration.ofSeconds(TestPlan.DEFAULT_TIME_LIMIT_SECONDS);
+                    + TestPlan.DEFAULT_TIME_LIMIT_SECONDS + "s, or longer with a long failover)")
+    private Optional<Duration> timeLimit = Optional.empty();
 
     @Option(
             names = "--rate",
@@ -270,7 +270,6 @@ final class RunOptions {
                             .map(Shortcut::parse)
                             .distinct()
                             .toArray(Shortcut[]::new))
-                    .timeLimit(timeLimit)
                     .rate(rate)
                     .concurrency(concurrency)
                     .keys(keys)
@@ -280,6 +279,7 @@ final class RunOptions {
                     .powerFailures(powerFailures)
                     .strictNames(strictNames)
                     .failFast(failFast);
+            timeLimit.ifPresent(settings::timeLimit);
             recoveryLimit.ifPresent(settings::recoveryLimit);
             return overriding(settings);
         } catch (IllegalArgumentException e) {

@@ -33,11 +33,15 @@ public record AnswerPattern(String status, Pattern body) {
                     "\"%s\" is not an answer; write its HTTP status, such as 409 or 4xx, and after it an expression for the body if that matters, such as 200 .*false.*"
                             .formatted(text));
         }
+        return new AnswerPattern(parts[0], parts.length == 1 ? ANY : expression(value, parts[1]));
+    }
+
+    static Pattern expression(YamlValue value, String text) {
         try {
-            return new AnswerPattern(parts[0], parts.length == 1 ? ANY : Pattern.compile(parts[1], Pattern.DOTALL));
+            return Pattern.compile(text, Pattern.DOTALL);
         } catch (PatternSyntaxException e) {
             throw value.problem("\"%s\" is not a regular expression: %s; write \\{ for a brace"
-                    .formatted(parts[1], e.getDescription()));
+                    .formatted(text, e.getDescription()));
         }
     }
 

@@ -30,6 +30,15 @@ final class CommandWords {
                 .toList();
     }
 
+    /** Returns the words of a command that has to name a program. */
+    static List<Template> parseCommand(YamlValue command, List<String> names) {
+        List<Template> words = parse(command, names);
+        if (words.isEmpty() || words.getFirst().text().isEmpty()) {
+            throw command.problem("the command is empty; write a program and its arguments");
+        }
+        return words;
+    }
+
     private static String unquoted(YamlValue command, MatchResult found) {
         if (found.group("open") != null) {
             throw command.problem("a quote " + found.group() + " is not closed");

@@ -9,7 +9,6 @@ import io.ordeal.harness.real.ProcessTracker;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
-import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.net.InetSocketAddress;
@@ -21,57 +20,54 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.function.Function;
 import java.util.logging.LogManager;
 
 /**
  * Clients of stores that users describe, one for each client thread: programs, or connections of JDBC.
  *
- * @param addresses where nodes serve clients
  * @param afterClose releases what the cluster runs on
  */
-record ConnectedClients(
-        TestPlan plan,
-        Workload workload,
-        Cluster cluster,
-        Function<NodeName, InetSocketAddress> addresses,
-        Runnable afterClose) {
+record ConnectedClients(RunningStore store, Workload workload, Runnable afterClose) {
 
-    /** How long a client may take until it is connected to its node. */
-    private static final Duration FIRST_CLIENT = Duration.ofSeconds(30);
+    /** A database has accepted a connection, but not its isolation level. */
+    static final class IsolationRefused extends SQLException {
+
+        private static final long serialVersionUID = 1;
+
+        IsolationRefused(SQLException cause) {
+            super(
+                    "the database refuses the isolation level (%s); name one that it supports, such as isolation: repeatable-read, or add transactions: false"
+                            .formatted(cause.getMessage()),
+                    cause);
+        }
+    }
 
     /** Starts programs. */
-    OpenCluster open(ClientProgram program) {
-        BlockingClients.Opening<ProgramClient> opening =
-                node -> new ProgramClient(folder(plan), values(node).words(program.command()));
-        return connected(opening, new ProgramClient.Calls(workload), () -> {});
+    OpenCluster openPrograms() {
+        return connected(store::startProgram, new ProgramClient.Calls(workload, store::nameOf), () -> {});
     }
 
-    /** Returns the folder of the file that describes the store. A run may have been made elsewhere. */
-    private static Path folder(TestPlan plan) {
-        Path folder = Path.of(plan.system()).toAbsolutePath().normalize().getParent();
-        return folder != null && Files.isDirectory(folder)
-                ? folder
-                : Path.of("").toAbsolutePath();
-    }
-
-    /** Connects to a database, prepares it, and tries its statements. */
+    /** Prepares a database, tries its statements, and connects to it. */
     OpenCluster open(Database database) {
-        Driver driver = driver(plan, database);
-        BlockingClients.Opening<Connection> opening = node -> isolated(
-                database, Objects.requireNonNull(driver.connect(values(node).fill(database.url()), new Properties())));
+        BlockingClients.Opening<Connection> opening = connections(store);
         var calls = new DatabaseCalls(database, workload);
         return connected(
-                opening,
-                calls,
-                new DatabaseSetup(plan.system(), serving(), cluster.timeline(), opening, calls)::perform);
+                opening, calls, new DatabaseSetup(store.serving(), store.startWait(), opening, calls)::perform);
+    }
+
+    /** Opens connections to the database of a store. */
+    static BlockingClients.Opening<Connection> connections(RunningStore store) {
+        var database = (Database) store.definition().access();
+        Driver driver = driver(store.plan(), database);
+        return node -> isolated(
+                database,
+                Objects.requireNonNull(driver.connect(store.ofClient(node).fill(database.url()), new Properties())));
     }
 
     /** Sets the isolation level of a new connection, or closes it. */
@@ -86,10 +82,7 @@ record ConnectedClients(
             if (e.getSQLState() != null && e.getSQLState().startsWith("08")) {
                 throw e;
             }
-            throw new SQLException(
-                    "the database refuses the isolation level (%s); name one that it supports, such as isolation: repeatable-read, or add transactions: false"
-                            .formatted(e.getMessage()),
-                    e);
+            throw new IsolationRefused(e);
         }
     }
 
@@ -101,7 +94,7 @@ record ConnectedClients(
     static Driver driver(TestPlan plan, Database database) {
         var jars = new ArrayList<Path>();
         for (String name : database.drivers()) {
-            Path jar = folder(plan).resolve(name);
+            Path jar = RunningStore.folder(plan).resolve(name);
             if (!Files.isRegularFile(jar)) {
                 throw new InvalidPlanException(
                         "%s: driver: there is no file %s; download the database's JDBC driver to that path"
@@ -172,15 +165,7 @@ record ConnectedClients(
         }
     }
 
-    private List<NodeName> serving() {
-        return plan.roles().servingAmong(cluster.nodes());
-    }
-
-    private Placeholders values(NodeName node) {
-        return Placeholders.ofClient(plan.roles(), node, serving(), addresses);
-    }
-
-    /** What has to happen between the first connection and the test. */
+    /** What has to happen before the clients connect. */
     @FunctionalInterface
     private interface Preparation {
         void run() throws Exception;
@@ -192,19 +177,18 @@ record ConnectedClients(
                 opening,
                 BlockingClients.Routing.NONE,
                 calls,
-                cluster.timeline(),
-                plan.opTimeout().multipliedBy(3).dividedBy(4));
-        var tracked = new ProcessTracker(cluster, clients);
+                store.cluster().timeline(),
+                store.plan().opTimeout().multipliedBy(3).dividedBy(4));
         try {
-            clients.openFirst(serving(), FIRST_CLIENT);
             preparation.run();
-        } catch (ClusterException e) {
-            tracked.close();
-            throw e;
+            clients.openFirst(store.serving(), store.startWait().limit());
         } catch (Exception e) {
-            tracked.close();
-            throw new ClusterException(plan.system() + ": " + e.getMessage());
+            clients.close();
+            throw e instanceof ClusterException problem
+                    ? problem
+                    : new ClusterException(store.plan().system() + ": " + e.getMessage());
         }
-        return new OpenCluster(tracked, _ -> clients, List::of, System::nanoTime, afterClose);
+        return new OpenCluster(
+                new ProcessTracker(store.cluster(), clients), _ -> clients, List::of, System::nanoTime, afterClose);
     }
 }

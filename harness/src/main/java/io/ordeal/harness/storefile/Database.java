@@ -38,7 +38,7 @@ public record Database(
         implements StoreAccess {
 
     /** Fields that only databases have. */
-    static final List<String> ONLY = List.of("jdbc", "driver", "isolation", "transactions", "setup");
+    static final List<String> ONLY = List.of("jdbc", "driver", "isolation", "transactions");
 
     private static final String SETUP = "setup";
 
@@ -140,13 +140,22 @@ public record Database(
         for (StoreOperation operation : DataKind.allOperations()) {
             Sections.find(all, operation.kind(), SETUP).ifPresent(section -> {
                 section.find(SETUP)
-                        .ifPresent(field -> statements.putIfAbsent(
-                                setup(operation.kind()), templates(field, List.of(), List.of())));
+                        .flatMap(field -> tables(field, operation.kind()))
+                        .ifPresent(tables -> statements.putIfAbsent(setup(operation.kind()), tables));
                 section.find(operation.name())
                         .ifPresent(field -> statements.putIfAbsent(
                                 operation.field(), templates(field, operation.arguments(), operation.placeholders())));
             });
         }
+    }
+
+    /** Returns the plain statements of a field {@code setup}; empty if it has only steps of other kinds. */
+    private static Optional<List<Template>> tables(YamlValue field, DataKind kind) {
+        List<Template> plain = field.elements().stream()
+                .filter(step -> kind != DataKind.KEYS || SetupStep.createsTables(step))
+                .map(statement -> Template.parse(statement, List.of()))
+                .toList();
+        return plain.isEmpty() && !field.elements().isEmpty() ? Optional.empty() : Optional.of(plain);
     }
 
     private static List<Template> templates(YamlValue field, List<String> required, List<String> names) {

@@ -1,38 +1,28 @@
 package io.ordeal.harness.storefile;
 
-import io.ordeal.docker.http.HttpConnection;
 import io.ordeal.docker.system.ImageSource;
 import io.ordeal.docker.system.Launch;
-import io.ordeal.docker.system.LeaderStatus;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.fault.Fault;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A program that a store file describes: the program of all nodes, or of one role. */
-class DefinedStore implements SystemUnderTest.OtherImage {
+final class DefinedStore implements SystemUnderTest.OtherImage {
 
     private final String name;
     private final StoreDefinition definition;
     private final NodeProgram program;
     private final List<ImageSource> images;
 
-    private DefinedStore(String name, StoreDefinition definition, NodeProgram program, List<ImageSource> images) {
+    /** @param name path of the file */
+    DefinedStore(String name, StoreDefinition definition, NodeProgram program, List<ImageSource> images) {
         this.name = name;
         this.definition = definition;
         this.program = program;
         this.images = images;
-    }
-
-    /** @param name path of the file */
-    static DefinedStore of(String name, StoreDefinition definition, NodeProgram program, List<ImageSource> images) {
-        return definition
-                .leader()
-                .<DefinedStore>map(sign -> new WithLeader(name, definition, program, images, sign))
-                .orElseGet(() -> new DefinedStore(name, definition, program, images));
     }
 
     @Override
@@ -95,26 +85,5 @@ class DefinedStore implements SystemUnderTest.OtherImage {
         var variables = new TreeMap<String, String>();
         program.environment().forEach((name, value) -> variables.put(name, values.fill(value)));
         return variables;
-    }
-
-    /** A store whose description tells how one sees that a node leads. */
-    private static final class WithLeader extends DefinedStore implements SystemUnderTest.LeaderProbe {
-
-        private final LeaderSign sign;
-
-        WithLeader(
-                String name,
-                StoreDefinition definition,
-                NodeProgram program,
-                List<ImageSource> images,
-                LeaderSign sign) {
-            super(name, definition, program, images);
-            this.sign = sign;
-        }
-
-        @Override
-        public LeaderStatus leaderStatus(HttpConnection node) throws IOException {
-            return new LeaderStatus(sign.isGivenBy(node.exchange(sign.call())), 0);
-        }
     }
 }

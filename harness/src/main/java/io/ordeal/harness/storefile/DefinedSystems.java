@@ -81,7 +81,7 @@ final class DefinedSystems {
         return switch (definition.nodes()) {
             case EqualNodes equal -> {
                 boolean upgrades = plan.schedule().heals().contains(new Fault.FinishUpgrade());
-                yield DefinedStore.of(
+                yield new DefinedStore(
                         plan.system(),
                         definition,
                         equal.program(),
@@ -108,7 +108,7 @@ final class DefinedSystems {
                     List<ImageSource> image =
                             images.isEmpty() ? images : List.of(image(plan, images, roles.size(), index));
                     return new Service(
-                            role.name(), role.nodes(), DefinedStore.of(plan.system(), definition, program, image));
+                            role.name(), role.nodes(), new DefinedStore(plan.system(), definition, program, image));
                 })
                 .toList();
         return new ServiceSystem(plan.system(), services, plan.roles(), Optional.empty());

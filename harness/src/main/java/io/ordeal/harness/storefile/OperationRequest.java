@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,13 @@ public record OperationRequest(
                         .only(Stream.concat(Stream.of("request", "headers"), meanings.stream())
                                 .toList());
         YamlValue request = fields.get("request", "the method and the path, such as GET /keys/$key");
-        String[] parts = request.text().split("\\s+", 3);
+        return of(fields, request, request.text(), required, names);
+    }
+
+    /** @param text the method, the path and the body, as they are in {@code request} */
+    static OperationRequest of(
+            YamlFields fields, YamlValue request, String text, List<String> required, List<String> names) {
+        String[] parts = text.split("\\s+", 3);
         if (parts.length < 2
                 || !METHOD.matcher(parts[0]).matches()
                 || !TARGET.matcher(parts[1]).matches()) {
@@ -88,7 +95,7 @@ public record OperationRequest(
         }
         List<String> allowed =
                 Stream.concat(names.stream(), Stream.of(Template.HASHED)).toList();
-        Template line = Template.parse(request, allowed);
+        Template line = Template.parse(request, text, allowed);
         var headers = new TreeMap<String, Template>();
         fields.templates("headers", allowed)
                 .forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
@@ -115,13 +122,17 @@ public record OperationRequest(
 
     /** Returns the call with a value for each placeholder. */
     public Call call(Map<String, ?> values) {
-        String text = body.fill(values);
-        var call = new Call(method, target.fill(values), text);
+        return call(template -> template.fill(values));
+    }
+
+    Call call(Function<Template, String> values) {
+        String text = values.apply(body);
+        var call = new Call(method, values.apply(target), text);
         if (!text.isEmpty()) {
             call = call.with(CONTENT_TYPE, type(text));
         }
         for (Map.Entry<String, Template> header : headers.entrySet()) {
-            call = call.with(header.getKey(), header.getValue().fill(values));
+            call = call.with(header.getKey(), values.apply(header.getValue()));
         }
         return call;
     }

@@ -57,6 +57,11 @@ record ProgramAnswer(Op op, Optional<StoreOperation> operation, String line) {
         };
     }
 
+    /** Returns the node that has answered, as the program calls it; empty if the line names none. */
+    Optional<String> node() throws IOException {
+        return Optional.ofNullable(json().path("node").textValue()).filter(name -> !name.isBlank());
+    }
+
     /**
      * Checks a line that came before its operation was sent.
      *

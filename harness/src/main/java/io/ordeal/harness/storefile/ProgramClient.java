@@ -1,5 +1,6 @@
 package io.ordeal.harness.storefile;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.ListAppend;
@@ -15,10 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,9 @@ final class ProgramClient implements AutoCloseable {
     private final Thread reader;
     /** What the program has written to its error output last, which tells why it has ended. */
     private volatile String complaint = "it has written nothing to its error output";
+
+    /** The node that its last answer has named. */
+    private Optional<String> answeredBy = Optional.empty();
 
     /**
      * Starts a program, and waits for its first line, which says that it is connected.
@@ -113,9 +120,30 @@ final class ProgramClient implements AutoCloseable {
             request.put("key", keyed.key());
         }
         request.put("value", keyed.value());
+        return ask(request);
+    }
+
+    private String ask(Map<String, ?> request) throws IOException {
         operations.write(JSON.writeValueAsString(request) + "\n");
         operations.flush();
         return nextLine();
+    }
+
+    /**
+     * Asks the program who leads, and returns its result.
+     *
+     * @throws IOException if it has none
+     */
+    JsonNode leader() throws IOException {
+        String line = ask(Map.of("f", "leader"));
+        JsonNode answer = JSON.readTree(line);
+        if (!answer.has("ok")
+                || Stream.of("fail", "info")
+                        .anyMatch(name -> answer.path(name).isTextual()
+                                && !answer.path(name).textValue().isEmpty())) {
+            throw new IOException(line);
+        }
+        return answer.path("ok");
     }
 
     /** Also kills what the program has started, as a script may start the real client. */
@@ -127,16 +155,33 @@ final class ProgramClient implements AutoCloseable {
         reader.interrupt();
     }
 
-    /** The operations of any workload. */
-    public record Calls(Workload workload) implements BlockingClients.Calls<ProgramClient> {
+    /**
+     * The operations of any workload.
+     *
+     * @param names returns the name of the node that a program means by a name or an address
+     */
+    public record Calls(Workload workload, UnaryOperator<String> names)
+            implements BlockingClients.Calls<ProgramClient> {
 
         private static final Set<String> READS = Set.of("read", "poll");
 
+        public Calls(Workload workload) {
+            this(workload, UnaryOperator.identity());
+        }
+
+        @Override
+        public Optional<String> answeredBy(ProgramClient client) {
+            return client.answeredBy.map(names);
+        }
+
         @Override
         public Result perform(ProgramClient client, Op op) throws IOException {
+            client.answeredBy = Optional.empty();
             var operation = DescribedWorkloads.find(workload, op);
             client.unasked().ifPresent(line -> new ProgramAnswer(op, operation, line).refuseUnasked());
-            return new ProgramAnswer(op, operation, client.ask(op)).result();
+            var answer = new ProgramAnswer(op, operation, client.ask(op));
+            client.answeredBy = answer.node();
+            return answer.result();
         }
 
         @Override

@@ -6,22 +6,17 @@ import io.ordeal.harness.client.Result;
 import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.storefile.StartWait.Setback;
 import io.ordeal.harness.workload.StoreOperation;
 import io.ordeal.harness.workload.StoreOperation.Answer;
 import io.ordeal.harness.workload.TrialStep;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.cluster.HttpCluster;
-import io.ordeal.nemesis.cluster.Timeline;
-import io.ordeal.nemesis.cluster.Wire;
-import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Before a run, checks that each node answers the requests of the store file. */
@@ -41,8 +36,8 @@ final class RequestTrial extends OperationTrial {
     private String request = "";
     private Reply last = new Reply.Lost("");
 
-    private RequestTrial(Requests store, Workload part, NodeName node, HttpCluster cluster) {
-        super(cluster.timeline());
+    private RequestTrial(Requests store, Workload part, NodeName node, HttpCluster cluster, StartWait start) {
+        super(start);
         this.store = store;
         this.calls = new TemplateCalls(store, part);
         this.node = node;
@@ -54,57 +49,45 @@ final class RequestTrial extends OperationTrial {
      *
      * @throws ClusterException if one does not; the message names the line of the file, the request and the answer
      */
-    static void perform(
-            TestPlan plan, Workload workload, Requests store, Optional<LeaderSign> leader, HttpCluster cluster) {
-        long began = cluster.timeline().nanos();
+    static void perform(TestPlan plan, Workload workload, Requests store, HttpCluster cluster) {
+        var start = StartWait.of(plan, cluster.timeline());
         List<NodeName> serving = plan.roles().servingAmong(cluster.nodes());
         for (NodeName node : serving) {
             for (Workload part : workload.parts()) {
-                new RequestTrial(store, part, node, cluster)
-                        .await(plan.system(), serving.indexOf(node) + 1, part, began);
+                new RequestTrial(store, part, node, cluster, start).await(serving.indexOf(node) + 1, part);
             }
-        }
-        leader.ifPresent(sign -> awaitLeader(plan, cluster, sign));
-    }
-
-    private static void awaitLeader(TestPlan plan, HttpCluster cluster, LeaderSign sign) {
-        long end = cluster.timeline().nanos() + WRONG_ANSWER_LIMIT.toNanos();
-        while (true) {
-            var answers = new ArrayList<String>();
-            for (NodeName node : cluster.nodes()) {
-                Reply reply = exchange(cluster, node, sign.call());
-                if (reply instanceof Reply.Answered answer && sign.isGivenBy(answer)) {
-                    return;
-                }
-                answers.add(node + " answers " + text(reply));
-            }
-            if (cluster.timeline().nanos() > end) {
-                throw new ClusterException("%s: line %s: leader: no node gives the answer of a leader: %s"
-                        .formatted(plan.system(), sign.line(), String.join(", ", answers)));
-            }
-            pause(cluster.timeline());
         }
     }
 
     @Override
-    boolean isMistaken() {
-        return last instanceof Reply.Answered(int status, var _, var _) && status < 500;
+    Setback setback(Op op, TrialStep step, Result result) {
+        boolean isEarly = EarlyAnswers.isEarly(last)
+                || (last instanceof Reply.Answered answer && AnswerPattern.sendsToLeader(store.notLeader(), answer));
+        return Setback.of(problem(op, step, result), isEarly);
     }
 
-    @Override
-    String problem(Op op, TrialStep step, Result result) {
+    private String problem(Op op, TrialStep step, Result result) {
         if (!(last instanceof Reply.Answered)) {
             return "%s gives %s to %s. See its output in the run's folder, and check the port"
-                    .formatted(node, text(last), request);
+                    .formatted(node, Replies.text(last), request);
         }
         StoreOperation operation = DescribedWorkloads.operation(calls.workload(), op);
         return "line %s: %s answers %s with %s, %s"
-                .formatted(store.of(operation).line(), node, request, text(last), remedy(operation, step, result));
+                .formatted(
+                        store.of(operation).line(), node, request, Replies.text(last), remedy(operation, step, result));
     }
 
     private String remedy(StoreOperation operation, TrialStep step, Result result) {
         if (step.outcome() == Outcome.FAIL) {
             return step.when() + ". If this answer means that, add it: " + meaning("refused");
+        }
+        int status = last instanceof Reply.Answered answer ? answer.status() : 0;
+        if (status >= 500) {
+            return "which is an error of the store. See its output in the run's folder; if the cluster has to be set up first, add `setup:`";
+        }
+        if (status >= 400 && !step.isFirst() && operation.answer() != Answer.NONE) {
+            return "%s. Correct the request; if the cluster has to be set up first, add `setup:`"
+                    .formatted(step.when().isEmpty() ? "which is an error" : step.when());
         }
         if (step.isFirst()) {
             return result.outcome() == Outcome.OK
@@ -136,37 +119,11 @@ final class RequestTrial extends OperationTrial {
     Result perform(Op op) {
         Step step = calls.begin(op);
         while (step instanceof Send send) {
-            Reply reply = exchange(cluster, node, send.call());
+            Reply reply = Replies.await(cluster.timeline(), cluster.connect(node), send.call(), TIMEOUT);
             request = send.call().method() + " " + send.call().target();
             last = reply;
             step = send.next().apply(reply);
         }
         return (Result) step;
-    }
-
-    private static Reply exchange(HttpCluster cluster, NodeName node, Call call) {
-        var replies = new ArrayDeque<Reply>();
-        Timeline timeline = cluster.timeline();
-        var late = new Reply.Lost("no answer within " + TIMEOUT.toSeconds() + " s");
-        Timeline.Cancellable timeout = timeline.schedule(TIMEOUT, () -> replies.add(late));
-        try (Wire wire = cluster.connect(node)) {
-            wire.send(call, replies::add);
-            timeline.runUntil(() -> !replies.isEmpty());
-        }
-        timeout.cancel();
-        return replies.getFirst();
-    }
-
-    private static String text(Reply reply) {
-        return switch (reply) {
-            case Reply.Answered(int status, var _, String body) -> {
-                String line = body.strip().replaceAll("\\s+", " ");
-                yield "HTTP %s %s"
-                        .formatted(status, line.length() > 100 ? line.substring(0, 100) + "…" : line)
-                        .strip();
-            }
-            case Reply.Refused(String why) -> "no answer (" + why + ")";
-            case Reply.Lost(String why) -> "no answer (" + why + ")";
-        };
     }
 }

@@ -1,11 +1,10 @@
 package io.ordeal.harness.storefile;
 
-import io.ordeal.docker.http.HttpConnection;
 import io.ordeal.docker.http.HttpWire;
 import io.ordeal.docker.system.Launch;
+import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.real.LeaderObserver;
 import io.ordeal.harness.real.RealTimeline;
 import io.ordeal.jvm.Program;
 import io.ordeal.jvm.ProgramNodes;
@@ -17,12 +16,12 @@ import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -31,9 +30,7 @@ import java.util.TreeMap;
  * @param logs folder for what the nodes print
  */
 record SimulatedStore(Cluster inner, ProgramNodes programs, NodeLayout layout, Path logs)
-        implements ForwardingCluster, HttpCluster {
-
-    private static final Duration ANSWER = Duration.ofSeconds(1);
+        implements ForwardingCluster, HttpCluster, NodeAccess {
 
     static SimulatedStore start(TestPlan plan, StoreDefinition definition, Path logs) {
         NodeLayout layout = definition.nodes();
@@ -44,15 +41,7 @@ record SimulatedStore(Cluster inner, ProgramNodes programs, NodeLayout layout, P
         members.forEach(self ->
                 started.put(self.name(), program(plan, layout, new Launch(self, members, Program.DATA, false))));
         ProgramNodes nodes = ProgramNodes.start(started);
-        Cluster cluster = nodes.attach(new RealTimeline());
-        return new SimulatedStore(
-                definition
-                        .leader()
-                        .<Cluster>map(sign -> new LeaderObserver(cluster, node -> leads(node, layout.port(node), sign)))
-                        .orElse(cluster),
-                nodes,
-                layout,
-                logs);
+        return new SimulatedStore(nodes.attach(new RealTimeline()), nodes, layout, logs);
     }
 
     private static Program program(TestPlan plan, NodeLayout layout, Launch launch) {
@@ -66,28 +55,30 @@ record SimulatedStore(Cluster inner, ProgramNodes programs, NodeLayout layout, P
         return layout instanceof OwnRoles roles && !roles.listens(node) ? program : program.port(described.port());
     }
 
-    private static boolean leads(NodeName node, int port, LeaderSign sign) {
-        return HttpConnection.attempt(
-                        address(node, port), ANSWER, connection -> sign.isGivenBy(connection.exchange(sign.call())))
-                .orElse(false);
+    @Override
+    public InetSocketAddress address(NodeName node, int port) {
+        return new InetSocketAddress(ProgramSimulation.current().network().address(node.value()), port);
     }
 
-    private static InetSocketAddress address(NodeName node, int port) {
-        return new InetSocketAddress(address(node), port);
+    @Override
+    public String host(NodeName node) {
+        return node.value();
     }
 
-    private static InetAddress address(NodeName node) {
-        return ProgramSimulation.current().network().address(node.value());
+    @Override
+    public Optional<NodeName> nodeAt(String host) {
+        return nodes().stream().filter(node -> node.value().equals(host)).findFirst();
     }
 
-    /** Returns where a node serves clients. */
-    InetSocketAddress clients(NodeName node) {
-        return address(node, layout.port(node));
+    /** @throws IllegalStateException always; {@link StoreFile#require} refuses a file with commands */
+    @Override
+    public CommandResult run(NodeName node, List<String> command, Duration timeout) {
+        throw new IllegalStateException("a simulated node runs no commands");
     }
 
     @Override
     public Wire connect(NodeName node) {
-        return new HttpWire(clients(node), timeline());
+        return new HttpWire(address(node, layout.port(node)), timeline());
     }
 
     @Override

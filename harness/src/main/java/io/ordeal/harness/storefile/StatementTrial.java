@@ -2,52 +2,66 @@ package io.ordeal.harness.storefile;
 
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.storefile.StartWait.Setback;
 import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.TrialStep;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
 import java.sql.Connection;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Tries SQL statements. */
 final class StatementTrial extends OperationTrial {
 
     private final NodeName node;
-    private final Connection connection;
+    private final KeptClient<Connection> connection;
     private final DatabaseCalls calls;
+    private final Duration limit;
 
-    StatementTrial(NodeName node, Connection connection, DatabaseCalls calls, Timeline timeline) {
-        super(timeline);
+    /** Why the last operation has had no connection. */
+    private Optional<Setback> unanswered = Optional.empty();
+
+    StatementTrial(NodeName node, KeptClient<Connection> connection, DatabaseCalls calls, StartWait start) {
+        super(start);
         this.node = node;
         this.connection = connection;
         this.calls = calls;
+        this.limit = start.limit();
     }
 
     @Override
     Result perform(Op op) {
+        unanswered = Optional.empty();
         try {
-            return calls.perform(connection, op);
+            return connection.use(limit, open -> calls.perform(open, op));
+        } catch (KeptClient.NotOpened e) {
+            unanswered = Optional.of(StatementSetup.notConnected(node, e));
+            return Result.info(op.value(), "" + e);
         } catch (Exception e) {
             return Result.info(op.value(), "" + e);
         }
     }
 
-    /** Tables that were made on another node may not be here yet. */
     @Override
-    boolean isMistaken() {
-        return true;
+    Setback setback(Op op, TrialStep step, Result result) {
+        boolean isEarly = result.error().filter(EarlyAnswers::isEarly).isPresent();
+        return unanswered.orElseGet(() -> Setback.of(problem(op, step, result, isEarly), isEarly));
     }
 
-    @Override
-    String problem(Op op, TrialStep step, Result result) {
+    private String problem(Op op, TrialStep step, Result result, boolean isEarly) {
         String name = DataKind.operationsOf(calls.workload()).stream()
                 .filter(each -> each.name().equals(op.f()))
                 .map(each -> each.field())
                 .findFirst()
                 .orElse(op.f());
         if (result.outcome() != Outcome.OK) {
-            return "%s: %s answers: %s. Correct the SQL statement"
-                    .formatted(name, node, result.error().orElse(""));
+            return "%s: %s answers: %s. %s"
+                    .formatted(
+                            name,
+                            node,
+                            result.error().orElse(""),
+                            isEarly ? "Check that this node can serve clients" : "Correct the SQL statement");
         }
         return "%s: %s %s %s. Correct the SQL statement"
                 .formatted(

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param damage the packages that damage the files which it names
  * @param ready path that a node answers once it serves clients; empty if it is enough that its port is open
  * @param failover how long it may take to replace a lost node; zero if the file does not say
+ * @param setup the steps that set the cluster up, once its nodes have started
  * @param leader how one sees that a node leads; empty if faults need not aim at leaders
  * @param access how clients use the store
  */
@@ -29,6 +30,7 @@ public record StoreDefinition(
         List<FaultPackage> damage,
         String ready,
         Duration failover,
+        List<SetupStep> setup,
         Optional<LeaderSign> leader,
         StoreAccess access) {
 
@@ -106,7 +108,8 @@ public record StoreDefinition(
                         .toList(),
                 ready(fields, access),
                 fields.find("failover").map(StoreDefinition::failover).orElse(Duration.ZERO),
-                fields.find("leader").map(LeaderSign::parse),
+                SetupStep.parse(fields, nodes.roles(), access),
+                fields.find("leader").map(value -> LeaderSign.parse(value, nodes.roles(), access)),
                 access);
     }
 
@@ -177,6 +180,13 @@ public record StoreDefinition(
 
     /** Returns the ports besides the client port that this machine connects to. */
     List<Integer> otherPorts() {
-        return List.of();
+        return Stream.concat(
+                        leader.flatMap(LeaderSign::otherPort).stream(),
+                        setup.stream()
+                                .flatMap(step -> step.action() instanceof SetupStep.Request request
+                                        ? request.port().stream()
+                                        : Stream.empty()))
+                .distinct()
+                .toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.ordeal.harness.storefile;
 
-import io.ordeal.harness.client.HttpClient;
+import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.harness.cluster.ClusterOptions;
 import io.ordeal.harness.cluster.ClusterShape;
 import io.ordeal.harness.cluster.Containers;
@@ -17,7 +17,6 @@ import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.jvm.ProgramNodes;
 import io.ordeal.jvm.machine.ProgramSimulation;
-import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.topology.Roles;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The system that a store file describes, in containers or as simulated Java programs. */
 public record StoreFile(StoreDefinition definition) implements TestedSystem {
@@ -108,6 +108,19 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
                     "%s runs only in containers, not in simulation; use --cluster docker, or describe its Java program in the field java"
                             .formatted(plan.system()));
         }
+        Stream.concat(
+                        definition.setup().stream()
+                                .filter(step -> step.action() instanceof SetupStep.Command)
+                                .map(step -> "line %s: setup".formatted(step.line())),
+                        definition.leader().stream()
+                                .filter(sign -> sign.question() instanceof LeaderSign.Command)
+                                .map(sign -> "line %s: leader".formatted(sign.line())))
+                .findFirst()
+                .ifPresent(place -> {
+                    throw new InvalidPlanException(
+                            "%s: %s: `run:` cannot be simulated, since a simulated node runs no commands; use a request or SQL, or --cluster docker"
+                                    .formatted(plan.system(), place));
+                });
         if (definition.access() instanceof ClientProgram) {
             throw new InvalidPlanException(
                     "%s: a client program cannot be simulated; use --cluster docker, or a JUnit test"
@@ -165,51 +178,21 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
     @Override
     public OpenCluster open(
             TestPlan plan, ClusterOptions options, Optional<Traced> traced, Path nodes, Consumer<String> progress) {
+        Workload workload = workload(plan);
         if (!isSimulated(plan)) {
             return Containers.open(
                     plan,
                     Containers.with(options, DefinedSystems.ready(plan, definition)),
                     nodes,
                     progress,
-                    clients(plan));
+                    (cluster, _, afterClose) -> new StoreStart(
+                                    new RunningStore(plan, definition, cluster, (NodeAccess) cluster),
+                                    workload,
+                                    progress)
+                            .open(afterClose));
         }
         SimulatedStore cluster = SimulatedStore.start(plan, definition, nodes);
         Kills.setOrClose(plan, cluster);
-        return clients(plan).connect(cluster, cluster::clients, () -> {});
-    }
-
-    /** Returns the clients that the file asks for. The store has answered them by the time they are connected. */
-    private Containers.Connecting clients(TestPlan plan) {
-        Workload workload = workload(plan);
-        return switch (definition.access()) {
-            case Requests requests ->
-                (cluster, _, afterClose) -> withRequests(plan, workload, requests, cluster, afterClose);
-            case ClientProgram program ->
-                (cluster, addresses, afterClose) ->
-                        new ConnectedClients(plan, workload, cluster, addresses, afterClose).open(program);
-            case Database database ->
-                (cluster, addresses, afterClose) ->
-                        new ConnectedClients(plan, workload, cluster, addresses, afterClose).open(database);
-            case BuiltInApi(EtcdApi api) -> Containers.byEtcdApi(api, plan);
-        };
-    }
-
-    private OpenCluster withRequests(
-            TestPlan plan, Workload tried, Requests requests, HttpCluster cluster, Runnable afterClose) {
-        try {
-            HttpCluster served = requests.notLeader().isEmpty()
-                    ? cluster
-                    : new LeaderSeekingCluster(cluster, plan.roles(), requests.notLeader());
-            RequestTrial.perform(plan, tried, requests, definition.leader(), served);
-            return new OpenCluster(
-                    served,
-                    workload -> HttpClient.of(served, new TemplateCalls(requests, workload)),
-                    List::of,
-                    System::nanoTime,
-                    afterClose);
-        } catch (RuntimeException e) {
-            cluster.close();
-            throw e;
-        }
+        return new StoreStart(new RunningStore(plan, definition, cluster, cluster), workload, progress).open(() -> {});
     }
 }

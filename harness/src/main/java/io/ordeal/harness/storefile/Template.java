@@ -43,16 +43,26 @@ public record Template(String text) {
             if (!found.group().equals("$$") && (name == null || !isAmong(name, names))) {
                 throw value.problem("there is no %s here, only $%s; write $$ for a dollar sign"
                         .formatted(
-                                name == null ? "placeholder after $" : "$" + name,
+                                name == null ? "placeholder after $" : "$" + written(name),
                                 names.stream()
                                         .filter(each -> !each.equals(HASHED))
+                                        .map(Template::written)
                                         .collect(Collectors.joining(", $"))));
             }
         });
         return new Template(text);
     }
 
+    private static String written(String name) {
+        return name.startsWith(Placeholders.OF_ROLE) ? "{" + name + "}" : name;
+    }
+
     private static boolean isAmong(String name, List<String> names) {
+        String[] list = name.split(":", 3);
+        if (name.startsWith(Placeholders.OF_ROLE) && list.length == 3) {
+            return names.contains(Placeholders.OF_ROLE + list[1])
+                    && Placeholders.OF_NODE.containsAll(new Template(list[2]).names());
+        }
         return name.startsWith(MD5)
                 ? names.contains(HASHED) && names.contains(name.substring(MD5.length()))
                 : names.contains(name.startsWith("/") ? IN_ANSWER : name);

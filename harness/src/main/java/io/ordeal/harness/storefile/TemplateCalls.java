@@ -105,8 +105,15 @@ record TemplateCalls(Requests store, Workload workload) implements HttpCalls {
             if (!isAbsent && !AnswerPattern.any(request.ok(), answer)) {
                 return unclear(HttpClient.excerpt(answer));
             }
-            return (isAbsent ? found(List.of()) : found(answer.body()))
+            return (isAbsent ? found(List.of()).map(nothing -> cited(nothing, answer)) : found(answer.body()))
                     .orElseGet(() -> unclear("there is no value in " + HttpClient.excerpt(answer)));
+        }
+
+        /** A read that finds nothing keeps its answer, since a store may have several reasons for that. */
+        private Result cited(Result nothing, Answered answer) {
+            return operation.reads()
+                    ? new Result(nothing.outcome(), nothing.value(), Optional.of(HttpClient.excerpt(answer)))
+                    : nothing;
         }
 
         private Optional<Result> found(String body) {

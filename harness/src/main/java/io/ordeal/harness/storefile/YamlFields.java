@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
@@ -193,6 +194,22 @@ final class YamlFields {
         names.forEach(name -> find(name).ifPresent(field -> {
             throw field.problem(why);
         }));
+    }
+
+    /**
+     * Returns the name of the only field that is among some kinds.
+     *
+     * @param whole the value that has these fields
+     * @param others the fields that may be beside it
+     */
+    String oneOf(YamlValue whole, List<String> kinds, List<String> others) {
+        only(Stream.concat(kinds.stream(), others.stream()).toList());
+        List<String> given =
+                kinds.stream().filter(kind -> find(kind).isPresent()).toList();
+        if (given.size() != 1) {
+            throw whole.problem("needs exactly one of the fields " + String.join(", ", kinds));
+        }
+        return given.getFirst();
     }
 
     SortedMap<String, YamlValue> all() {

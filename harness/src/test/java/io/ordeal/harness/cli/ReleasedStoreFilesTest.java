@@ -10,6 +10,7 @@ import io.ordeal.harness.storefile.BuiltInApi;
 import io.ordeal.harness.storefile.ClientProgram;
 import io.ordeal.harness.storefile.Database;
 import io.ordeal.harness.storefile.EqualNodes;
+import io.ordeal.harness.storefile.LeaderSign;
 import io.ordeal.harness.storefile.NodeImage;
 import io.ordeal.harness.storefile.Requests;
 import io.ordeal.harness.storefile.StoreDefinition;
@@ -116,7 +117,10 @@ class ReleasedStoreFilesTest {
     void apiOfEtcdIsRead() throws IOException {
         StoreDefinition store = StoreDefinition.parse(text("etcd.yaml"));
         assertThat(store.access()).isEqualTo(new BuiltInApi(EtcdApi.V3));
-        assertThat(store.leader().orElseThrow().path()).isEqualTo("/metrics");
+        assertThat(((LeaderSign.Request) store.leader().orElseThrow().question())
+                        .address()
+                        .path())
+                .isEqualTo("/metrics");
     }
 
     @ParameterizedTest

@@ -82,7 +82,10 @@ class ReleasedStoreTest {
         assertThat(statuses(request(store, "write").refused())).containsExactly("400");
         assertThat(statuses(request(store, "cas").refused())).containsExactly("404", "412");
         assertThat(statuses(((Requests) store.access()).notLeader())).containsExactly("307", "503");
-        assertThat(store.leader().orElseThrow().path()).isEqualTo("/v2/stats/self");
+        assertThat(((LeaderSign.Request) store.leader().orElseThrow().question())
+                        .address()
+                        .path())
+                .isEqualTo("/v2/stats/self");
     }
 
     private static List<String> statuses(List<AnswerPattern> answers) {

@@ -46,7 +46,7 @@ class RequestTrialTest {
 
     private static void perform(TestPlan plan, HttpCluster cluster) {
         StoreDefinition store = StoreDefinition.parse(plan.definition());
-        RequestTrial.perform(plan, Clusters.workload(plan), (Requests) store.access(), store.leader(), cluster);
+        RequestTrial.perform(plan, Clusters.workload(plan), (Requests) store.access(), cluster);
     }
 
     @Test
@@ -86,16 +86,6 @@ class RequestTrialTest {
             assertThatThrownBy(() -> perform(plan(ETCD), cluster)).hasMessageEndingWith("add " + field);
             String mended = ETCD.replace("value: /node/value}", "value: /node/value, " + field + "}");
             assertThatThrownBy(() -> perform(plan(mended), cluster)).hasMessageContaining("after 1 was written");
-        }
-    }
-
-    @Test
-    void leaderIsFoundByItsAnswer() {
-        try (var cluster = SimulatedCluster.start(3, 1)) {
-            perform(plan(ETCD + "leader: /v2/stats/self 200 .*StateLeader.*\n"), cluster);
-            assertThatThrownBy(() -> perform(plan(ETCD + "leader: /v2/none 200\n"), cluster))
-                    .hasMessageStartingWith(
-                            "store.yaml: line 6: leader: no node gives the answer of a leader: n1 answers HTTP 404");
         }
     }
 

@@ -1,0 +1,71 @@
+package io.ordeal.harness.storefile;
+
+import io.ordeal.harness.client.Result;
+import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.harness.storefile.StartWait.Setback;
+import io.ordeal.harness.workload.DataKind;
+import io.ordeal.harness.workload.TrialStep;
+import io.ordeal.harness.workload.Workload;
+import io.ordeal.histories.op.Outcome;
+import io.ordeal.nemesis.topology.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Waits before a run until the client program of each node succeeds with its operations. Their results are for the run to judge. */
+final class ProgramTrial {
+
+    /** Time for a program to start and to perform one operation. */
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** These operations fail if a replica is behind, or leave accounts that a program may add to those of the run. */
+    private static final List<String> SKIPPED = List.of("cas", "open", "transfer");
+
+    private ProgramTrial() {}
+
+    static void perform(RunningStore store, Workload workload) {
+        List<NodeName> serving = store.serving();
+        for (NodeName node : serving) {
+            try (var program = new KeptClient<>(() -> store.startProgram(node))) {
+                for (Workload part : workload.parts()) {
+                    int number = serving.indexOf(node) + 1;
+                    store.startWait()
+                            .until(attempt -> DataKind.trialOf(part).stream()
+                                    .filter(step -> !SKIPPED.contains(step.f()))
+                                    .flatMap(step ->
+                                            perform(node, program, part, step, OperationTrial.key(number, attempt))
+                                                    .stream())
+                                    .findFirst());
+                }
+            }
+        }
+    }
+
+    /** A program that has failed is replaced, since its connection may be broken. */
+    private static Optional<Setback> perform(
+            NodeName node, KeptClient<ProgramClient> program, Workload part, TrialStep step, String key) {
+        Op op = step.on(key);
+        try {
+            program.use(LIMIT, client -> {
+                Result result = new ProgramClient.Calls(part).perform(client, op);
+                if (result.outcome() != Outcome.OK) {
+                    throw new IOException(result.error().orElse("no reason"));
+                }
+                return result;
+            });
+            return Optional.empty();
+        } catch (InvalidPlanException e) {
+            return Optional.of(Setback.forGood(String.valueOf(e.getMessage())));
+        } catch (Exception e) {
+            return Optional.of(Setback.of(
+                    "client: the program of %s does not %s: %s"
+                            .formatted(
+                                    node,
+                                    e instanceof KeptClient.NotOpened ? "connect" : "succeed with " + op.f(),
+                                    Replies.line(String.valueOf(e.getMessage()), 300)),
+                    true));
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.ordeal.harness.storefile;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.harness.client.HttpClient;
+import io.ordeal.harness.cluster.ClusterException;
+import io.ordeal.harness.cluster.Containers;
+import io.ordeal.harness.cluster.OpenCluster;
+import io.ordeal.harness.etcd.EtcdApi;
+import io.ordeal.harness.real.LeaderObserver;
+import io.ordeal.harness.real.Uninterrupted;
+import io.ordeal.harness.storefile.StartWait.Setback;
+import io.ordeal.harness.workload.Workload;
+import io.ordeal.nemesis.cluster.HttpCluster;
+import io.ordeal.nemesis.cluster.Wire.Call;
+import io.ordeal.nemesis.cluster.Wire.Reply;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Leads from started nodes to the first operation of a run: performs the setup, tries the operations, connects the clients, and finds
+ * the leader.
+ */
+record StoreStart(RunningStore store, Workload workload, Consumer<String> progress) {
+
+    private static final Duration API_ANSWER = Duration.ofSeconds(2);
+
+    /** How often slow nodes are asked at least, before it counts as a mistake that none of them leads. */
+    private static final int ROUNDS = 4;
+
+    /**
+     * Closes the cluster if it throws.
+     *
+     * @param afterClose releases what the cluster runs on
+     * @throws ClusterException if the store does not answer as its file says
+     */
+    OpenCluster open(Runnable afterClose) {
+        OpenCluster open;
+        try {
+            StoreSetup.perform(store, progress);
+            open = connect(afterClose);
+        } catch (RuntimeException e) {
+            Uninterrupted.run(store.cluster()::close);
+            throw e;
+        }
+        return store.definition().leader().map(sign -> withLeader(open, sign)).orElse(open);
+    }
+
+    private OpenCluster connect(Runnable afterClose) {
+        var clients = new ConnectedClients(store, workload, afterClose);
+        return switch (store.definition().access()) {
+            case Requests requests -> withRequests(requests, afterClose);
+            case Database database -> clients.open(database);
+            case ClientProgram _ -> {
+                if (mayServeLate()) {
+                    ProgramTrial.perform(store, workload);
+                }
+                yield clients.openPrograms();
+            }
+            case BuiltInApi(EtcdApi api) -> {
+                if (mayServeLate()) {
+                    store.serving().forEach(node -> awaitApi(api, node));
+                }
+                yield Containers.byEtcdApi(api, store.plan())
+                        .connect(store.cluster(), node -> store.address(node, Optional.empty()), afterClose);
+            }
+        };
+    }
+
+    /** Returns whether the file describes a cluster that needs more than open ports to serve clients. */
+    private boolean mayServeLate() {
+        return !store.plan().roles().equals(Roles.NONE)
+                || !store.definition().setup().isEmpty()
+                || !store.plan().failover().isZero();
+    }
+
+    private OpenCluster withRequests(Requests requests, Runnable afterClose) {
+        HttpCluster served = requests.notLeader().isEmpty()
+                ? store.cluster()
+                : new LeaderSeekingCluster(store.cluster(), store.plan().roles(), requests.notLeader());
+        RequestTrial.perform(store.plan(), workload, requests, served);
+        return new OpenCluster(
+                served,
+                each -> HttpClient.ofUnknownStore(served, new TemplateCalls(requests, each)),
+                List::of,
+                System::nanoTime,
+                afterClose);
+    }
+
+    /** Waits for a linearizable read. */
+    private void awaitApi(EtcdApi api, NodeName node) {
+        Call read = api == EtcdApi.V2
+                ? new Call("GET", "/v2/keys/?quorum=true", "")
+                : new Call("POST", "/v3/kv/range", "{\"key\":\"AA==\"}").json();
+        store.startWait().until(_ -> {
+            Reply reply =
+                    Replies.await(store.cluster().timeline(), store.cluster().connect(node), read, API_ANSWER);
+            String problem =
+                    "api: %s answers %s %s with %s".formatted(node, read.method(), read.target(), Replies.text(reply));
+            return reply instanceof Reply.Answered answer && answer.status() == 200
+                    ? Optional.empty()
+                    : Optional.of(Setback.of(problem, EarlyAnswers.isEarly(reply)));
+        });
+    }
+
+    private OpenCluster withLeader(OpenCluster open, LeaderSign sign) {
+        var probes = new LeaderProbes(store, sign);
+        var observer = new LeaderObserver(open.cluster(), probes, probes.limit());
+        try {
+            awaitLeader(observer, probes, sign);
+        } catch (RuntimeException e) {
+            if (needsLeader(sign) || !(e instanceof ClusterException)) {
+                probes.close();
+                open.cluster().close();
+                throw e;
+            }
+            progress.accept(e.getMessage() + "; until one does, faults that aim at the leader hit a random node");
+        }
+        return new OpenCluster(observer, open.clients(), open.violations(), open.nodeNanos(), () -> {
+            probes.close();
+            open.afterClose().run();
+        });
+    }
+
+    /** A plain path beside other clients than requests has never stopped a run, so it only gets a line. */
+    private boolean needsLeader(LeaderSign sign) {
+        return store.definition().access() instanceof Requests
+                || mayServeLate()
+                || !(sign.question() instanceof LeaderSign.Request)
+                || sign.otherPort().isPresent();
+    }
+
+    /** A cluster that has served operations has its leader, or gets one very soon. */
+    private void awaitLeader(LeaderObserver observer, LeaderProbes probes, LeaderSign sign) {
+        boolean hasServed = mayServeLate()
+                || store.definition().access() instanceof Requests
+                || store.definition().access() instanceof Database;
+        Duration rounds = probes.limit().multipliedBy(ROUNDS);
+        Optional<Duration> patience = Optional.of(rounds.compareTo(Setback.DOUBT) > 0 ? rounds : Setback.DOUBT)
+                .filter(_ -> hasServed || !needsLeader(sign));
+        store.startWait().until(_ -> {
+            List<NodeName> leaders = observer.leaders(store.cluster().nodes());
+            if (leaders.isEmpty()) {
+                return Optional.of(new Setback(
+                        "line %s: leader: no node gives the answer of a leader: %s"
+                                .formatted(sign.line(), probes.answers()),
+                        patience));
+            }
+            progress.accept(leaders.stream().map(NodeName::value).collect(joining(" "))
+                    + (leaders.size() == 1 ? " leads" : " each give the answer of a leader"));
+            return Optional.empty();
+        });
+    }
+}
