@@ -40,7 +40,7 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
     private final CommandRunner commands;
     private final List<NodeName> initial;
     private final List<NodeName> newcomers = new ArrayList<>();
-    private Optional<MemberChange> pending = Optional.empty();
+    private Optional<NodeChange> pending = Optional.empty();
 
     CommandMembers(CommandHosts hosts, MemberRules rules) {
         this.hosts = hosts;
@@ -84,7 +84,7 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
     @Override
     public boolean settle(long end, Map<String, Object> facts) {
         if (pending.isPresent()) {
-            MemberChange change = pending.get();
+            NodeChange change = pending.get();
             if (repeat(() -> Optional.of(change).filter(_ -> change.advance(end)), end)
                     .isPresent()) {
                 pending = Optional.empty();
@@ -106,7 +106,7 @@ final class CommandMembers implements MemberApi, MemberApi.Members {
         return Optional.empty();
     }
 
-    private boolean complete(MemberChange change, long end, Map<String, Object> facts) {
+    private boolean complete(NodeChange change, long end, Map<String, Object> facts) {
         pending = Optional.of(change);
         return settle(end, facts);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Announces a new node, starts it, and lets it join. Clients and faults see it only after all that. */
-final class NodeArrival implements MemberChange {
+final class NodeArrival implements NodeChange {
 
     /** Some nodes answer only once they have joined. So {@code join} does not wait longer for an answer, or for its own effect. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Removes a member, and destroys its host: after the removal, or before it if its disk is to be lost. */
-final class NodeDeparture implements MemberChange {
+final class NodeDeparture implements NodeChange {
 
     /** How long a command may take to show its effect, and how long a running node may fail to be removed. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

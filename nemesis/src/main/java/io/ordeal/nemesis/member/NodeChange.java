@@ -6,7 +6,7 @@ import io.ordeal.nemesis.topology.NodeName;
  * The arrival or the departure of one node, in steps that can be repeated. Once it has begun, the store may count the node as a
  * member or not.
  */
-sealed interface MemberChange permits NodeArrival, NodeDeparture {
+sealed interface NodeChange permits NodeArrival, NodeDeparture {
 
     NodeName node();
 

@@ -1,0 +1,38 @@
+package io.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Real etcd changes its members with the store file of the manual. */
+class MemberCommandsControl extends ContainerRuns {
+
+    /** The same each time, since the image is named after it. */
+    private final Path folder = Path.of("target", "etcd-members").toAbsolutePath();
+
+    @Test
+    void etcdKeepsItsDataWhileItsLeaderIsReplaced() throws IOException {
+        Files.createDirectories(folder);
+        Files.writeString(folder.resolve("Dockerfile"), example("dockerfile"));
+        Path file = Files.writeString(folder.resolve("etcd.yaml"), example("yaml"));
+
+        CommandResult ended = test(
+                "--system", file.toString(), "--schedule", "3s replace leader", "--time-limit", "8", "--seed", "1");
+
+        assertValid(ended, "member");
+        assertThat(store.resolve("latest/history.jsonl"))
+                .content()
+                .contains("was lost with its disk, and removed", "\"n4\":\"is a member after");
+    }
+
+    private static String example(String language) throws IOException {
+        var example = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("../docs/members.md")));
+        assertThat(example.find()).isTrue();
+        return example.group(1);
+    }
+}
