@@ -3,6 +3,7 @@ package io.ordeal.harness.cluster;
 import io.ordeal.docker.cluster.DockerCluster;
 import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
+import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.etcd.EtcdApi;
@@ -14,6 +15,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -85,10 +87,21 @@ public final class Containers {
      */
     public static OpenCluster open(
             TestPlan plan, SystemUnderTest system, Path nodes, Consumer<String> progress, Connecting clients) {
+        return open(plan, system, Optional.empty(), nodes, progress, clients);
+    }
+
+    /** Does the same for a system whose members may change by commands. */
+    public static OpenCluster open(
+            TestPlan plan,
+            SystemUnderTest system,
+            Optional<MemberCommands> members,
+            Path nodes,
+            Consumer<String> progress,
+            Connecting clients) {
         try {
             Engine engine = Engine.connect();
             try {
-                var setup = new DockerCluster.Setup(system, plan.nodes(), nodes, plan.shortcuts());
+                var setup = new DockerCluster.Setup(system, plan.nodes(), nodes, plan.shortcuts(), members);
                 var cluster = DockerCluster.start(engine, setup, new RealTimeline(), progress);
                 Kills.setOrClose(plan, cluster);
                 return clients.connect(cluster, cluster::clients, engine::close);

@@ -2,6 +2,7 @@ package io.ordeal.harness.storefile;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.PlainText;
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param failover how long it may take to replace a lost node; zero if the file does not say
  * @param setup the steps that set the cluster up, once its nodes have started
  * @param leader how one sees that a node leads; empty if faults need not aim at leaders
+ * @param members the commands that change its members; empty if they stay as they are
  * @param access how clients use the store
  */
 public record StoreDefinition(
@@ -32,6 +34,7 @@ public record StoreDefinition(
         Duration failover,
         List<SetupStep> setup,
         Optional<LeaderSign> leader,
+        Optional<MemberCommands> members,
         StoreAccess access) {
 
     private static final List<String> FIELDS = Stream.of(
@@ -49,6 +52,7 @@ public record StoreDefinition(
                             "serving",
                             "spare",
                             "failover",
+                            "members",
                             "command",
                             "environment",
                             "data",
@@ -110,6 +114,7 @@ public record StoreDefinition(
                 fields.find("failover").map(StoreDefinition::failover).orElse(Duration.ZERO),
                 SetupStep.parse(fields, nodes.roles(), access),
                 fields.find("leader").map(value -> LeaderSign.parse(value, nodes.roles(), access)),
+                MemberSection.parse(fields, nodes),
                 access);
     }
 

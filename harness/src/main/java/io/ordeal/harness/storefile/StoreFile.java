@@ -156,7 +156,9 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
 
     @Override
     public Function<Fault, Optional<String>> refusals(TestPlan plan) {
-        return isSimulated(plan) ? ProgramNodes::refusal : DefinedSystems.toBuild(plan, definition)::refusal;
+        return isSimulated(plan)
+                ? ProgramNodes::refusal
+                : MemberSection.refusals(definition.members(), DefinedSystems.toBuild(plan, definition)::refusal);
     }
 
     @Override
@@ -183,6 +185,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
             return Containers.open(
                     plan,
                     Containers.with(options, DefinedSystems.ready(plan, definition)),
+                    definition.members(),
                     nodes,
                     progress,
                     (cluster, _, afterClose) -> new StoreStart(
