@@ -41,6 +41,11 @@ interface Deployment extends AutoCloseable {
         BuildEnvironment.keepLogs(nodes(), folder);
     }
 
+    /** Replaces the fields of a store file in a message by the methods of a test. */
+    default String inJava(String message) {
+        return message;
+    }
+
     /** Returns the running nodes as a cluster that can have faults. */
     Cluster attach(Timeline timeline);
 

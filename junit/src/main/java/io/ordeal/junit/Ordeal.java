@@ -62,7 +62,7 @@ public final class Ordeal
     /** Number of classes, one nested in the other, whose tests are being performed. */
     private final AtomicInteger classes = new AtomicInteger();
 
-    private Ordeal(Deployment deployment) {
+    Ordeal(Deployment deployment) {
         this.store = new SharedStore(deployment);
     }
 

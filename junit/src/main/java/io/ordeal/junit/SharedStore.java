@@ -8,10 +8,12 @@ import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,6 +35,7 @@ final class SharedStore {
     private final Map<UserTest, String> unfinished = new ConcurrentHashMap<>();
 
     private final List<Callable<?>> setUp = new ArrayList<>();
+    private final Set<String> told = new HashSet<>();
     private Duration failover = Duration.ZERO;
     private volatile Roles roles = Roles.NONE;
     private volatile boolean isStarted;
@@ -56,6 +59,13 @@ final class SharedStore {
 
     void failover(Duration limit) {
         failover = limit;
+    }
+
+    /** Prints a line about the store, once. A simulation refuses the same faults for all stores, and for each seed. */
+    void tell(String line) {
+        if (deployment.kind() == TestPlan.ClusterKind.DOCKER && told.add(line)) {
+            System.err.println("%s: %s".formatted(BuildEnvironment.system(), deployment.inJava(line)));
+        }
     }
 
     /** Returns the roles of the running nodes. */

@@ -31,6 +31,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test of a store: what its clients do, under which faults, and for how long.
@@ -58,6 +59,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
     private Optional<Schedule> schedule = Optional.empty();
     private final NodeQuestions questions;
     private Optional<Long> seed = BuildEnvironment.seed();
+    private Optional<Answering<C>> answering = Optional.empty();
     private boolean powerFailures;
     private Duration timeout = Duration.ofSeconds(2);
     private Predicate<Exception> refusal = _ -> false;
@@ -160,6 +162,21 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
         return self();
     }
 
+    /** Asks a client which node answered its last operation. */
+    @FunctionalInterface
+    public interface Answering<C> {
+
+        /** Returns a name, an address or a URL, as text or as an object that prints as one; null if it is not known. */
+        @Nullable
+        Object node(C client) throws Exception;
+    }
+
+    /** Names the node that answered each operation. Without this, explanations name only the node of the client. */
+    public T answeredBy(Answering<C> question) {
+        answering = Optional.of(question);
+        return self();
+    }
+
     /** Sets the number of objects that clients use at the same time, such as keys; default 5. */
     public T keys(int number) {
         plan.keys(number);
@@ -212,8 +229,8 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
             BlockingClients.Opening<C> opening = name -> connector.connect(store.node(name));
             var timeline = new RealTimeline();
             Duration patience = timeout.multipliedBy(3).dividedBy(4);
-            var connections =
-                    new BlockingClients<>(opening, questions::server, calls("-" + number, refusal), timeline, patience);
+            var connections = new BlockingClients<>(
+                    opening, questions::server, answered(calls("-" + number, refusal)), timeline, patience);
             UnaryOperator<Cluster> withLeaders = questions.leaderObserver();
             var cluster = new ProcessTracker(store.deployment.attach(timeline), connections);
             var ready = new ClientReadiness(
@@ -223,6 +240,12 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                     node -> opening.open(questions.server(node)));
             return run(time, workload, ready, connections);
         });
+    }
+
+    private BlockingClients.Calls<C> answered(BlockingClients.Calls<C> calls) {
+        return answering.isEmpty()
+                ? calls
+                : new AnsweringCalls<>(calls, answering.get(), AnsweringCalls.aliases(store.deployment));
     }
 
     /** Closes the cluster if it cannot have the faults of this test, if a setting is not valid, or if clients cannot connect. */
@@ -305,7 +328,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
         List<FaultPackage> chosen = Stream.concat(faults.orElse(usual).stream(), damage.stream())
                 .distinct()
                 .toList();
-        return SupportedFaults.supported(chosen, faults.isEmpty(), cluster::refusal, _ -> {});
+        return SupportedFaults.supported(chosen, faults.isEmpty(), cluster::refusal, store::tell);
     }
 
     /** Repeats the faults as often as they all fit into the run, but has them at least once. */
@@ -329,7 +352,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                     cluster, _ -> connections, List::of, System::nanoTime, () -> store.deployment.keepLogs(folder));
             return new Run(runner.run(complete, workload, open), connections.firstFailure());
         } catch (InvalidPlanException e) {
-            throw new IllegalStateException(e.getMessage(), e);
+            throw new IllegalStateException(store.deployment.inJava(String.valueOf(e.getMessage())), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (IllegalStateException e) {

@@ -9,6 +9,7 @@ import io.ordeal.docker.fault.Injector;
 import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
+import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.CrashPointTraps;
 import io.ordeal.nemesis.cluster.NodeMonitor;
@@ -23,6 +24,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +40,7 @@ import java.util.function.Supplier;
 /** Faults for containers that others make, such as Testcontainers. */
 public final class AttachedCluster implements Cluster {
 
-    private final SidecarFactory sidecars;
+    private final Runnable healing;
     private final SortedMap<NodeName, ContainerNode> nodes;
     private final Optional<String> networkProblem;
     private final Timeline timeline;
@@ -48,8 +50,9 @@ public final class AttachedCluster implements Cluster {
     private final ExecutorService injections =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
-    private AttachedCluster(SidecarFactory sidecars, SidecarFactory.Nodes nodes, Timeline timeline) {
-        this.sidecars = sidecars;
+    /** @param healing ends all faults */
+    private AttachedCluster(SidecarFactory.Nodes nodes, Timeline timeline, Runnable healing) {
+        this.healing = healing;
         this.nodes = nodes.byName();
         this.networkProblem = nodes.networkProblem();
         this.timeline = timeline;
@@ -57,6 +60,36 @@ public final class AttachedCluster implements Cluster {
                 this.nodes,
                 new MembershipNemesis(new FixedMembers(nodes()), Duration.ZERO),
                 _ -> FaultEvidence.of(false, Map.of()));
+    }
+
+    /** A running cluster of services that several runs use, one after the other. */
+    public record Shared(DockerCluster cluster, ServiceSystem system) {
+
+        private SortedMap<NodeName, ContainerNode> nodes() {
+            return ((ContainerTraps) cluster.traps().orElseThrow()).nodes();
+        }
+
+        /** Returns the id of the container in which the program of a node runs. */
+        public String container(NodeName node) {
+            return Objects.requireNonNull(nodes().get(node)).container();
+        }
+
+        /** Returns the nodes as the cluster of one run. Closing it ends its faults, and leaves the nodes running. */
+        public AttachedCluster attach(Timeline timeline) {
+            SortedMap<NodeName, ContainerNode> nodes = nodes();
+            Optional<String> networkProblem = nodes.size() == 1
+                    ? Optional.of("there is only one container, and so no link between two")
+                    : Optional.empty();
+            var attached = new AttachedCluster(
+                    new SidecarFactory.Nodes(nodes, networkProblem),
+                    timeline,
+                    () -> Parallel.each(nodes.values(), node -> {
+                        node.filter().replace(List.of());
+                        SidecarFactory.heal(node);
+                    }));
+            attached.injector.retryStarts(node -> system.serviceOf(node).mayNeedOthers());
+            return attached;
+        }
     }
 
     /** What is made before the containers are. Closing it removes everything of ours. */
@@ -100,7 +133,9 @@ public final class AttachedCluster implements Cluster {
          * @throws DockerProblem if one of them does not run, or was made without {@link #apply}
          */
         public AttachedCluster attach(SortedMap<NodeName, String> containers, Timeline timeline) {
-            return new AttachedCluster(sidecars, sidecars.attach(containers), timeline);
+            SidecarFactory.Nodes nodes = sidecars.attach(containers);
+            return new AttachedCluster(
+                    nodes, timeline, () -> sidecars.detach(nodes.byName().values()));
         }
 
         /**
@@ -246,6 +281,6 @@ public final class AttachedCluster implements Cluster {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        sidecars.detach(nodes.values());
+        healing.run();
     }
 }

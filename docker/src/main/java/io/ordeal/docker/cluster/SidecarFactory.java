@@ -298,6 +298,7 @@ final class SidecarFactory implements AutoCloseable {
         Parallel.each(nodes, node -> {
             if (sidecars.containsKey(node.pod())) {
                 try {
+                    node.shell().run(REMOVE_FILTER);
                     heal(node);
                 } catch (NotFoundException e) {
                     // Its container has gone.
@@ -308,12 +309,12 @@ final class SidecarFactory implements AutoCloseable {
         });
     }
 
-    private static void heal(ContainerNode node) {
+    /** Ends the faults of a node, apart from its packet filter. */
+    static void heal(ContainerNode node) {
         node.emulator().removeAll();
         node.clock().restore();
         node.disk().repair();
         node.init().ask("disarm");
-        node.shell().run(REMOVE_FILTER);
         if (node.paused()) {
             node.resume();
         }

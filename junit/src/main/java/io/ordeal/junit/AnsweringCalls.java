@@ -1,0 +1,63 @@
+package io.ordeal.junit;
+
+import io.ordeal.harness.client.NodeAliases;
+import io.ordeal.harness.client.Result;
+import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.real.BlockingClients.Calls;
+import io.ordeal.nemesis.topology.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Calls whose client names the node that answered.
+ *
+ * @param aliases the host names and addresses of each node
+ */
+record AnsweringCalls<C>(Calls<C> inner, StoreTest.Answering<C> question, Map<NodeName, List<String>> aliases)
+        implements Calls<C> {
+
+    static Map<NodeName, List<String>> aliases(Deployment deployment) {
+        var aliases = new TreeMap<NodeName, List<String>>();
+        deployment.nodes().forEach((name, node) -> {
+            var names = new ArrayList<>(node.getNetworkAliases());
+            deployment.address(name.value()).ifPresent(names::add);
+            node.getExposedPorts().forEach(port -> names.add(node.getHost() + ":" + node.getMappedPort(port)));
+            aliases.put(name, names);
+        });
+        return aliases;
+    }
+
+    /** The operation has its result already, so an exception here must not change it. */
+    @Override
+    public Optional<String> answeredBy(C client) {
+        try {
+            return Optional.ofNullable(question.node(client))
+                    .map(named -> NodeAliases.resolve(named.toString(), aliases));
+        } catch (Exception e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Result perform(C client, Op op) throws Exception {
+        return inner.perform(client, op);
+    }
+
+    @Override
+    public boolean reads(Op op) {
+        return inner.reads(op);
+    }
+
+    @Override
+    public boolean isRefusal(Exception thrown) {
+        return inner.isRefusal(thrown);
+    }
+
+    @Override
+    public boolean takesBack(Op op) {
+        return inner.takesBack(op);
+    }
+}

@@ -1,0 +1,257 @@
+package io.ordeal.junit;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.Network;
+import io.ordeal.docker.cluster.AttachedCluster;
+import io.ordeal.docker.cluster.DockerCluster;
+import io.ordeal.docker.compose.ComposeProject;
+import io.ordeal.docker.compose.ComposeService;
+import io.ordeal.docker.compose.ComposeSystem;
+import io.ordeal.docker.engine.DockerProblem;
+import io.ordeal.docker.engine.Engine;
+import io.ordeal.docker.system.Service;
+import io.ordeal.docker.system.ServiceSystem;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
+import io.ordeal.harness.real.RealTimeline;
+import io.ordeal.harness.store.RunFolder;
+import io.ordeal.nemesis.cluster.Cluster;
+import io.ordeal.nemesis.cluster.Timeline;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.testcontainers.containers.GenericContainer;
+
+/** The services of a Compose file, in containers that Ordeal starts. */
+final class ComposeDeployment implements Deployment {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ComposeDeployment.class);
+
+    final List<String> profiles = new ArrayList<>();
+    final List<String> once = new ArrayList<>();
+
+    /** The data folders, by service. */
+    final Map<String, String> data = new TreeMap<>();
+
+    /** The client port; 0 if the test names none. */
+    int port;
+
+    private final String name;
+    private final Function<List<String>, ComposeProject> reader;
+    private final SortedMap<NodeName, GenericContainer<?>> nodes = new ConcurrentSkipListMap<>();
+
+    /** Gets the logs of services that run once, and of a start that fails. */
+    private final Path logs = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-logs-" + UUID.randomUUID());
+
+    private Optional<CleanupProcess> cleanup = Optional.empty();
+    private @Nullable Engine engine;
+    private volatile AttachedCluster.@Nullable Shared running;
+
+    /** @param reader reads the file with these profiles */
+    ComposeDeployment(String name, Function<List<String>, ComposeProject> reader) {
+        this.name = name;
+        this.reader = reader;
+    }
+
+    @Override
+    public SortedMap<NodeName, GenericContainer<?>> nodes() {
+        return nodes;
+    }
+
+    @Override
+    public ClusterKind kind() {
+        return ClusterKind.DOCKER;
+    }
+
+    @Override
+    public Optional<String> address(String host) {
+        AttachedCluster.Shared shared = running;
+        return shared == null
+                ? Optional.empty()
+                : nodes.entrySet().stream()
+                        .filter(node ->
+                                node.getValue().getNetworkAliases().stream().anyMatch(host::equalsIgnoreCase))
+                        .findFirst()
+                        .map(node -> shared.cluster().host(node.getKey()));
+    }
+
+    @Override
+    public Roles start(RoleSettings settings) {
+        ComposeProject project = reader.apply(profiles);
+        Roles roles = settings.applyTo(RoleSettings.inMethod("once", () -> ComposeSystem.roles(project, once)));
+        requireServices(project);
+        ServiceSystem system = ComposeSystem.of(name, project, roles, use(project, roles));
+        DockerClient client = TestcontainersClient.connect();
+        try {
+            AttachedCluster.Shared shared = launch(system, client);
+            shared.cluster().nodes().forEach(node -> nodes.put(node, container(shared, client, project, node)));
+        } catch (DockerProblem e) {
+            IllegalStateException failure = BuildEnvironment.withLogs(
+                    new IllegalStateException("The store did not start: " + inJava(String.valueOf(e.getMessage())), e),
+                    TestPlan.builder()
+                            .cluster(kind())
+                            .system(BuildEnvironment.system())
+                            .faults(List.of())
+                            .roles(roles)
+                            .build(),
+                    this::keepLogs);
+            close();
+            throw failure;
+        }
+        return roles.without(
+                roles.nodes().stream().filter(node -> !nodes.containsKey(node)).toList());
+    }
+
+    private void requireServices(ComposeProject project) {
+        List<String> known =
+                project.services().stream().map(ComposeService::name).toList();
+        for (String service : data.keySet()) {
+            if (!known.contains(service)) {
+                throw new IllegalArgumentException("data(…): there is no service \"%s\"; there are %s"
+                        .formatted(service, String.join(", ", known)));
+            }
+        }
+    }
+
+    /** Unless the test names a port, a serving node is ready when it listens on the first port of its service, or on any. */
+    private ComposeSystem.Use use(ComposeProject project, Roles roles) {
+        List<Integer> firstPorts = project.services().stream()
+                .filter(service -> !Collections.disjoint(
+                        Role.of(service.name(), service.replicas()).nodes(), roles.serving()))
+                .map(service -> service.ports().stream().findFirst().orElse(0))
+                .distinct()
+                .toList();
+        int common = firstPorts.size() == 1 ? firstPorts.getFirst() : 0;
+        return new ComposeSystem.Use(port == 0 ? common : port, "", List.of(), data);
+    }
+
+    private AttachedCluster.Shared launch(ServiceSystem system, DockerClient client) {
+        Engine own = Engine.connect();
+        engine = own;
+        if (Collections.disjoint(networks(own.client()), networks(client))) {
+            throw new DockerProblem(
+                    "Testcontainers uses another engine than %s. Set DOCKER_HOST to the address of that engine."
+                            .formatted(own.description()));
+        }
+        cleanup = CleanupProcess.start();
+        var setup = new DockerCluster.Setup(system, system.roles().nodes().size(), logs);
+        var shared =
+                new AttachedCluster.Shared(DockerCluster.start(own, setup, new RealTimeline(), this::progress), system);
+        running = shared;
+        return shared;
+    }
+
+    private static List<String> networks(DockerClient client) {
+        return client.listNetworksCmd().exec().stream().map(Network::getId).toList();
+    }
+
+    private void progress(String line) {
+        LOG.info(inJava(line));
+    }
+
+    @Override
+    public String inJava(String message) {
+        return message.replace("data: FOLDER in " + name, "data(service, folder)")
+                .replace("`once`", "once(…)");
+    }
+
+    private ComposeContainer container(
+            AttachedCluster.Shared shared, DockerClient client, ComposeProject project, NodeName node) {
+        Service service = shared.system().serviceOf(node);
+        InspectContainerResponse container =
+                client.inspectContainerCmd(shared.container(node)).exec();
+        var networking = service.settings().networking();
+        List<String> aliases = Stream.of(
+                        List.of(node.value(), service.name()),
+                        networking.aliases(),
+                        networking.hostName().stream().toList())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        var ports = new ArrayList<Integer>();
+        if (port != 0 && shared.system().roles().serving().contains(node)) {
+            ports.add(port);
+        }
+        project.services().stream()
+                .filter(each -> each.name().equals(service.name()))
+                .forEach(each -> ports.addAll(each.ports()));
+        Stream.of(Objects.requireNonNullElse(container.getConfig().getExposedPorts(), new ExposedPort[0]))
+                .map(ExposedPort::getPort)
+                .sorted()
+                .forEach(ports::add);
+        return new ComposeContainer(
+                node,
+                shared.cluster(),
+                container,
+                aliases,
+                ports.stream().distinct().toList());
+    }
+
+    @Override
+    public void keepLogs(Path folder) {
+        if (Files.isDirectory(logs)) {
+            try (Stream<Path> files = Files.walk(logs)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path copy = folder.resolve(logs.relativize(file));
+                    Files.createDirectories(copy.getParent());
+                    Files.copy(file, copy);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        Deployment.super.keepLogs(folder);
+    }
+
+    @Override
+    public Cluster attach(Timeline timeline) {
+        return Objects.requireNonNull(running, "the containers have not been started")
+                .attach(timeline);
+    }
+
+    @Override
+    public void expect(UnfinishedRun run) {
+        cleanup.ifPresent(process -> process.expect(run));
+    }
+
+    @Override
+    public void close() {
+        AttachedCluster.Shared shared = running;
+        running = null;
+        nodes.clear();
+        try (Engine _ = engine) {
+            engine = null;
+            if (shared != null) {
+                shared.cluster().close();
+            }
+            if (Files.exists(logs)) {
+                RunFolder.remove(logs);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        cleanup.ifPresent(CleanupProcess::close);
+        cleanup = Optional.empty();
+    }
+}
