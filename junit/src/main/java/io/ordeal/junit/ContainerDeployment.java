@@ -103,6 +103,14 @@ final class ContainerDeployment implements Deployment {
         } catch (CompletionException e) {
             throw new IllegalStateException(StartOutput.explain(outputs, e), e);
         }
+        // Testcontainers counts a port as open if the container ends while it looks at the port.
+        for (GenericContainer<?> node : nodes.values()) {
+            if (!node.isRunning()) {
+                var ended = new IllegalStateException("A container exited with code "
+                        + node.getCurrentContainerInfo().getState().getExitCodeLong());
+                throw new IllegalStateException(StartOutput.explain(outputs, ended), ended);
+            }
+        }
         outputs.forEach(StartOutput::started);
     }
 

@@ -35,7 +35,7 @@ class ComposeControl {
                 ports);
     }
 
-    private static String send(String method, String address) throws IOException {
+    static String send(String method, String address) throws IOException {
         var request = (HttpURLConnection) URI.create(address).toURL().openConnection();
         request.setRequestMethod(method);
         request.setReadTimeout(5000);

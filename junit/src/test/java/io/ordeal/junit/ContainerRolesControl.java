@@ -1,0 +1,55 @@
+package io.ordeal.junit;
+
+import static io.ordeal.junit.Ordeal.role;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.utility.MountableFile;
+
+/** Containers with roles. */
+class ContainerRolesControl {
+
+    private static GenericContainer<?> node() {
+        return new GenericContainer<>("ordeal/base:bookworm")
+                .withCopyToContainer(MountableFile.forClasspathResource("verdicts/store.pl"), "/store.pl")
+                .withCommand("perl", "/store.pl")
+                .waitingFor(Wait.forLogMessage("started\n", 1));
+    }
+
+    @Test
+    void onlySomeNodesNeedClientsAndDataFolders() {
+        try (Ordeal store = Ordeal.nodes(
+                        role("api", 1, (_, _) -> node().withExposedPorts(8080)),
+                        role("store1", 1, (_, _) -> node().withLabel("io.ordeal.data", "/data")))
+                .serving("api")) {
+            Run run = store.registers(node -> "http://%s:%s/keys/".formatted(node.getHost(), node.getMappedPort(8080)))
+                    .read((keys, key) -> ComposeControl.send("GET", keys + key))
+                    .write((keys, key, value) -> ComposeControl.send("PUT", keys + key + "/" + value))
+                    .clients(2)
+                    .rate(30)
+                    .powerFailures()
+                    .schedule("500ms kill store1; 1200ms start")
+                    .run(Duration.ofSeconds(2));
+
+            assertThat(run).isLinearizable();
+            assertThat(run.folder().resolve("nodes/store1/server.log")).hasContent("started\nstarted");
+        }
+    }
+
+    @Test
+    void failedSetUpKeepsTheLogs() {
+        try (Ordeal store = Ordeal.nodes(role("api", 1, (_, _) -> node())).setUp(nodes -> nodes.node("apl"))) {
+            assertThatThrownBy(store::start)
+                    .hasMessageContaining("node(…): there is no role or node \"apl\"; there are api")
+                    .satisfies(failure -> assertThat(
+                                    Path.of(String.valueOf(failure.getMessage()).replaceFirst("(?s).* are in ", ""))
+                                            .resolve("api/server.log"))
+                            .hasContent("started"));
+        }
+    }
+}
