@@ -17,6 +17,7 @@ import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
 import io.ordeal.docker.system.ImageSource;
 import io.ordeal.docker.system.MemberCommands;
+import io.ordeal.docker.system.MemberCommands.LeaderAware;
 import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.docker.system.NodeAccess.CommandResult;
 import io.ordeal.docker.system.ServiceSystem;
@@ -55,9 +56,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** A cluster of containers on the machine of a Docker engine, in a network of its own. */
-public final class DockerCluster implements HttpCluster, NodeAccess {
+public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware {
 
     /** Time limit for a membership change; containers share processors, and new nodes start slowly. */
     private static final Duration CHANGE = Duration.ofSeconds(45);
@@ -103,6 +105,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ExecutorService injections = oneAtATime();
     private final ExecutorService changes = oneAtATime();
+    private volatile UnaryOperator<List<NodeName>> leaders = _ -> List.of();
 
     private DockerCluster(
             Engine engine,
@@ -132,7 +135,8 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
     private MembershipNemesis membership() {
         return setup.members()
                 .map(commands -> {
-                    var changing = new DockerCommandHosts(hosts, nodes, factory, commands);
+                    var changing =
+                            new DockerCommandHosts(hosts, nodes, factory, commands, asked -> leaders.apply(asked));
                     return new MembershipNemesis(
                             changing, commands.rules(changing.nodes().size()), CHANGE);
                 })
@@ -283,6 +287,11 @@ public final class DockerCluster implements HttpCluster, NodeAccess {
     @Override
     public CommandResult run(NodeName node, List<String> command, Duration timeout) {
         return ContainerCommand.run(node(node), command, timeout);
+    }
+
+    @Override
+    public void findLeadersWith(UnaryOperator<List<NodeName>> finder) {
+        leaders = finder;
     }
 
     String runId() {

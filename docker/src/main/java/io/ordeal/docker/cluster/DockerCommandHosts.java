@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The containers of a store whose members change by commands. */
 final class DockerCommandHosts implements CommandHosts {
@@ -29,6 +30,7 @@ final class DockerCommandHosts implements CommandHosts {
     private final SortedMap<NodeName, ContainerNode> nodes;
     private final NodeFactory factory;
     private final MemberCommands commands;
+    private final UnaryOperator<List<NodeName>> leaders;
 
     /** Of all members that there have been, since a destroyed one still has to be removed. */
     private final Map<NodeName, NodeAddress> addresses = new TreeMap<>();
@@ -40,7 +42,9 @@ final class DockerCommandHosts implements CommandHosts {
             DockerHostProvisioner hosts,
             SortedMap<NodeName, ContainerNode> nodes,
             NodeFactory factory,
-            MemberCommands commands) {
+            MemberCommands commands,
+            UnaryOperator<List<NodeName>> leaders) {
+        this.leaders = leaders;
         this.hosts = hosts;
         this.nodes = nodes;
         this.factory = factory;
@@ -67,7 +71,9 @@ final class DockerCommandHosts implements CommandHosts {
 
     @Override
     public Optional<NodeName> leader() {
-        return ClusterObserver.leaders(nodes().stream().map(hosts::node).toList()).stream()
+        List<NodeName> members = nodes();
+        return leaders.apply(members.stream().filter(this::isRunning).toList()).stream()
+                .filter(members::contains)
                 .findFirst();
     }
 

@@ -4,13 +4,22 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.member.CommandHosts.Order;
 import io.ordeal.nemesis.member.MemberCommand;
 import io.ordeal.nemesis.member.MemberRules;
+import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /** The commands that change the members of a store, and how a new node starts. */
 public interface MemberCommands {
+
+    /** A cluster that runs these commands in the leader first, if it is told how to find the leader. */
+    interface LeaderAware {
+
+        /** @param leaders asks some running nodes, and returns the nodes that lead */
+        void findLeadersWith(UnaryOperator<List<NodeName>> leaders);
+    }
 
     /** Returns the role whose members change; empty if all nodes are equal. */
     Optional<Role> role();
