@@ -1,5 +1,7 @@
 package io.ordeal.harness.events;
 
+import java.time.format.DateTimeParseException;
+import java.time.Instant;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -23,8 +25,9 @@ import java.util.stream.Stream;
  * @param byNode events of every node that left a folder
  * @param unreadable number of lines that are damaged or cut off
  * @param seen rare states that a simulated cluster has seen, but its nodes do not log
+ * @param began the time of day at which the run began; empty in simulation
  */
-public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unreadable, StateCounts seen) {
+public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unreadable, StateCounts seen, Optional<Instant> began) {
 
     /** Events of a cluster that logs none. */
     public static final ClusterEvents NONE = new ClusterEvents(new TreeMap<>(), 0);
@@ -37,6 +40,13 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
 
     /** A file that holds the reading of the nodes' monotonic clocks when the run began, in nanoseconds. */
     private static final String BEGAN = "began.txt";
+
+    /** A file that holds the date and the time of day when the run began. */
+    private static final String BEGAN_AT = "began-at.txt";
+
+    public ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unreadable, StateCounts seen) {
+        this(byNode, unreadable, seen, Optional.empty());
+    }
 
     /** Events of a cluster that is not simulated. */
     public ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unreadable) {
@@ -51,6 +61,20 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
      */
     public static void writeBegin(Path nodes, long began) throws IOException {
         Files.writeString(nodes.resolve(BEGAN), began + "\n");
+    }
+
+    /** Keeps the time of day at which the run began, so that its history can be matched with the logs of a store. */
+    public static void writeTimeOfDay(Path nodes, Instant began) throws IOException {
+        Files.writeString(nodes.resolve(BEGAN_AT), began + "\n");
+    }
+
+    private static Optional<Instant> readTimeOfDay(Path nodes) throws IOException {
+        Path file = nodes.resolve(BEGAN_AT);
+        try {
+            return Files.exists(file) ? Optional.of(Instant.parse(new String(Files.readAllBytes(file), UTF_8).strip())) : Optional.empty();
+        } catch (DateTimeParseException cutOff) {
+            return Optional.empty(); // No verdict depends on it.
+        }
     }
 
     /**
@@ -95,7 +119,7 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
         byNode.replaceAll((_, events) -> events.stream()
                 .map(event -> placed(event, names, began, clocks))
                 .toList());
-        return new ClusterEvents(byNode, unreadable, StateCounts.read(nodes));
+        return new ClusterEvents(byNode, unreadable, StateCounts.read(nodes), readTimeOfDay(nodes));
     }
 
     /** A damaged file may contain any bytes, so that it is not decoded strictly. */

@@ -1,5 +1,6 @@
 package io.ordeal.harness.events;
 
+import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.topology.NodeName;
@@ -16,8 +17,8 @@ import java.util.List;
 public record ConnectedMajority(long from, long until) {
 
     /** Returns these intervals in order. The last one may have no end. */
-    public static List<ConnectedMajority> in(History history, Collection<NodeName> members) {
-        var faults = new NodeFaults(members);
+    public static List<ConnectedMajority> in(History history, Collection<NodeName> members, Roles roles) {
+        var faults = new NodeFaults(members, roles);
         var intervals = new ArrayList<>(List.of(new ConnectedMajority(0, Long.MAX_VALUE)));
         NemesisEvent.forEach(history.events(), (event, time) -> {
             faults.add(event);

@@ -1,5 +1,6 @@
 package io.ordeal.harness.events;
 
+import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Fault;
@@ -16,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * An interval in which the same majority of the members could serve clients: these nodes were up and running, without faults
- * of their own, connected to each other in both directions, and no other node could interfere.
+ * of their own, connected to each other in both directions, and no other node could interfere. With roles, a {@link Quorum} takes the place of the majority.
  *
  * @param nodes those on the side of the majority
  * @param members all members of the cluster
@@ -51,8 +52,8 @@ public record MajoritySide(
      *
      * @param members at the start of the run
      */
-    public static List<MajoritySide> in(History history, Collection<NodeName> members) {
-        var timeline = new Timeline(new NodeFaults(members));
+    public static List<MajoritySide> in(History history, Collection<NodeName> members, Roles roles) {
+        var timeline = new Timeline(new NodeFaults(members, roles));
         NemesisEvent.forEach(history.events(), timeline::add);
         timeline.close(
                 history.events().isEmpty() ? 0 : history.events().getLast().time());

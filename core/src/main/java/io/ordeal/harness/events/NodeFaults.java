@@ -1,5 +1,6 @@
 package io.ordeal.harness.events;
 
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.harness.run.NemesisEvent;
@@ -44,7 +45,10 @@ final class NodeFaults {
     /** What has begun and not ended, and concerns the cluster as a whole. */
     private final TreeSet<String> pending = new TreeSet<>();
 
-    NodeFaults(Collection<NodeName> members) {
+    private final Quorum quorum;
+
+    NodeFaults(Collection<NodeName> members, Roles roles) {
+        this.quorum = new Quorum(roles);
         this.members = new TreeSet<>(members);
     }
 
@@ -182,7 +186,7 @@ final class NodeFaults {
                 .map(String::valueOf)
                 .orElse("");
         boolean known = Stream.of(after.split(" ", -1))
-                .allMatch(name -> NAME.matcher(name).matches());
+                .allMatch(this::isName);
         if (known && (event.tookEffect() || change instanceof Fault.RestoreMembers)) {
             members.clear();
             Stream.of(after.split(" ", -1)).map(NodeName::new).forEach(members::add);
@@ -190,21 +194,30 @@ final class NodeFaults {
         }
     }
 
+    private boolean isName(String name) {
+        return quorum.roles().equals(Roles.NONE)
+                ? NAME.matcher(name).matches()
+                : !name.isEmpty() && quorum.roles().roleOf(new NodeName(name)).isPresent();
+    }
+
     /**
      * Returns the majority that must serve its clients; empty if there is none, or if it is not certain. A node that is connected
-     * to only a part of it might lead that part.
+     * to only a part of it might lead that part. If roles need half of their nodes or fewer, two sides may be enough, and neither has to serve.
      */
     Optional<SortedSet<NodeName>> majoritySide() {
         if (!pending.isEmpty() || !disconnecting.isEmpty()) {
             return Optional.empty();
         }
         SortedSet<NodeName> running = running();
+        running.removeIf(quorum::isBystander);
         return running.stream()
                 .map(node -> connectedTo(node, running))
-                .filter(side -> side.size() > members.size() / 2)
+                .distinct()
+.filter(side -> quorum.isMet(side, members))
                 .filter(side -> side.stream()
                         .allMatch(node -> connectedTo(node, running).equals(side)))
                 .filter(side -> running.stream().noneMatch(node -> isFaulty(node) && reaches(node, side)))
+                .filter(side -> !quorum.isMet(running.stream().filter(node -> !side.contains(node)).toList(), members))
                 .findFirst();
     }
 
@@ -212,13 +225,13 @@ final class NodeFaults {
     boolean hasConnectedMajority() {
         SortedSet<NodeName> able = new TreeSet<>(members);
         harmed.forEach((kind, nodes) -> able.removeIf(node -> !kind.equals("clock") && nodes.contains(node)));
-        return able.stream().anyMatch(node -> connectedTo(node, able).size() > members.size() / 2);
+        return able.stream().anyMatch(node -> quorum.isMet(connectedTo(node, able), members));
     }
 
     /** Returns the members that run without faults of their own; none while that is not certain. */
     SortedSet<NodeName> healthy() {
         SortedSet<NodeName> healthy = running();
-        healthy.removeIf(node -> isFaulty(node) || disconnecting.contains(node));
+        healthy.removeIf(node -> isFaulty(node) || disconnecting.contains(node) || quorum.isBystander(node));
         return pending.isEmpty() || pending.equals(Set.of("partition")) ? healthy : new TreeSet<>();
     }
 

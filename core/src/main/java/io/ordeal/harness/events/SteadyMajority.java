@@ -1,5 +1,6 @@
 package io.ordeal.harness.events;
 
+import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Grudge;
@@ -33,16 +34,17 @@ public final class SteadyMajority {
         }
 
         /** Returns a majority of healthy nodes that were connected to each other in both directions; empty if none is found. */
-        Optional<SortedSet<NodeName>> majority() {
+        Optional<SortedSet<NodeName>> majority(Quorum quorum) {
             var nodes = new TreeSet<>(healthy);
-            while (nodes.size() > members.size() / 2) {
-                NodeName worst = nodes.stream()
-                        .max(Comparator.comparingLong(node -> cutLinks(node, nodes)))
-                        .orElseThrow();
-                if (cutLinks(worst, nodes) == 0) {
+            while (quorum.isMet(nodes, members)) {
+                Optional<NodeName> worst = nodes.stream()
+                        .filter(node -> cutLinks(node, nodes) > 0)
+                        .max(Comparator.comparing((NodeName node) -> quorum.canSpare(node, nodes, members))
+                                .thenComparingLong(node -> cutLinks(node, nodes)));
+                if (worst.isEmpty()) {
                     return Optional.of(nodes);
                 }
-                nodes.remove(worst);
+                nodes.remove(worst.get());
             }
             return Optional.empty();
         }
@@ -62,8 +64,9 @@ public final class SteadyMajority {
      * @param members at the start of the run
      * @param least how long an interval is at least
      */
-    public static List<MajoritySide> in(History history, Collection<NodeName> members, Duration least) {
-        List<State> states = states(history, members);
+    public static List<MajoritySide> in(History history, Collection<NodeName> members, Roles roles, Duration least) {
+var quorum = new Quorum(roles);
+        List<State> states = states(history, members, roles);
         long end = history.events().isEmpty() ? 0 : history.events().getLast().time();
         var found = new ArrayList<MajoritySide>();
         int reached = 0;
@@ -72,7 +75,7 @@ public final class SteadyMajority {
             int next = first + 1;
             for (; next < states.size(); next++) {
                 State longer = all.and(states.get(next));
-                if (longer.majority().isEmpty()) {
+                if (longer.majority(quorum).isEmpty()) {
                     break;
                 }
                 all = longer;
@@ -82,7 +85,7 @@ public final class SteadyMajority {
                 long from = all.from();
                 long until = next < states.size() ? states.get(next).from() : end;
                 SortedSet<NodeName> known = all.members();
-                all.majority()
+                all.majority(quorum)
                         .filter(_ -> until - from >= least.toNanos())
                         .ifPresent(nodes -> found.add(new MajoritySide(nodes, known, new TreeMap<>(), 0, from, until)));
             }
@@ -91,8 +94,8 @@ public final class SteadyMajority {
     }
 
     /** Returns a state for the start of the run, and one after each entry of the nemesis. */
-    private static List<State> states(History history, Collection<NodeName> members) {
-        var faults = new NodeFaults(members);
+    private static List<State> states(History history, Collection<NodeName> members, Roles roles) {
+        var faults = new NodeFaults(members, roles);
         var states = new ArrayList<State>();
         states.add(new State(0, new TreeSet<>(members), faults.healthy(), Grudge.NONE));
         NemesisEvent.forEach(history.events(), (event, time) -> {

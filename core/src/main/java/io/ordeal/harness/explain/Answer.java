@@ -1,5 +1,7 @@
 package io.ordeal.harness.explain;
 
+import io.ordeal.harness.events.Quorum;
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.events.ClockHistory.Segment;
@@ -48,11 +50,21 @@ final class Answer {
 
     /** @param question such as {@code  to T12}; empty if it is clear which answer is meant */
     String text(String question) {
+        if (!responder.wasReached()) {
+            return origin(question, responder) + ".";
+        }
         String state = Stream.of(version(), restart(), isolation(), pause(), clock())
                 .flatMap(Optional::stream)
                 .collect(joining(", "));
-        return "The answer%s came from %s%s%s%s."
-                .formatted(question, responder.node(), position(), otherLeader(), state.isEmpty() ? "" : ": " + state);
+        return origin(question, responder) + position() + otherLeader() + (state.isEmpty() ? "" : ": " + state) + ".";
+    }
+
+    /** Begins a sentence with what is known about the node that answered, and claims no more. */
+    static String origin(String question, Responder responder) {
+        if (!responder.wasReached()) {
+            return "The answer%s came through the client of %s, which may have asked any node".formatted(question, responder.node());
+        }
+        return "The answer%s came from %s%s".formatted(question, responder.isKnown() ? "" : "or through ", responder.node());
     }
 
     /** Whether the node could not reach a majority from begin to end. */
@@ -70,6 +82,12 @@ final class Answer {
             all.add(one);
             all.addAll(others);
         });
+        Roles roles = circumstances.roles();
+        if (!roles.equals(Roles.NONE)) {
+            all.addAll(roles.nodes());
+            all.removeIf(other -> links.cuts(node, other) || links.cuts(other, node));
+            return !new Quorum(roles).isMet(all, roles.nodes());
+        }
         long unreachable = all.stream()
                 .filter(other -> links.cuts(node, other) || links.cuts(other, node))
                 .count();

@@ -1,5 +1,7 @@
 package io.ordeal.harness.explain;
 
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.events.ClockHistory;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.events.FaultWindow;
@@ -37,9 +39,9 @@ record Circumstances(
         List<FaultOnNode> onNodes,
         List<LeadershipInterval> leaders,
         ClockHistory clocks,
-        boolean nemesis) {
+        boolean nemesis, Roles roles) {
 
-    static Circumstances of(History history, ClusterEvents events) {
+    static Circumstances of(History history, ClusterEvents events, Roles roles) {
         List<FaultWindow> faults = FaultWindow.in(history.events());
         return new Circumstances(
                 history,
@@ -48,7 +50,7 @@ record Circumstances(
                 FaultOnNode.in(faults, events, history),
                 events.leaderships(Long.MAX_VALUE),
                 ClockHistory.of(history),
-                tellsFaults(history));
+                tellsFaults(history), roles);
     }
 
     /** Returns whether there are entries of the nemesis, and all of them are understood. */
@@ -106,12 +108,12 @@ record Circumstances(
         Optional<Scene> seen = Scene.of(history, operation, cited, since);
         if (seen.isEmpty()) {
             history.responder(operation)
-                    .ifPresent(node -> sentences.add("The answer%s came from %s.".formatted(question, node.node())));
+                    .ifPresent(node -> sentences.add(Answer.origin(question, node) + "."));
             return sentences;
         }
         Scene scene = seen.get();
         DataLoss loss = DataLoss.in(faults, scene.since(), scene.begin());
-        boolean isLost = loss.nodes().size() > events.byNode().size() / 2;
+        boolean isLost = loss.nodes().size() > events.byNode().size() / 2 || roles.all().stream().anyMatch(role -> isMostOf(role, loss.nodes()));
         if (isLost) {
             loss.text().ifPresent(sentences::add);
             sentences.addAll(loss.byAmbush().files());
@@ -128,6 +130,10 @@ record Circumstances(
             sentences.addAll(new FaultsInForce(this, scene, told, isLost ? loss.kills() : List.of()).sentences());
         }
         return sentences;
+    }
+
+    private static boolean isMostOf(Role role, Set<String> nodes) {
+        return nodes.stream().map(NodeName::new).filter(role::has).count() > role.nodes().size() / 2;
     }
 
     private static String to(Operation operation) {

@@ -1,5 +1,6 @@
 package io.ordeal.harness.explain;
 
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -37,8 +38,12 @@ public final class Explainer {
 
     /** @param events of the nodes; {@link ClusterEvents#NONE} if there are none */
     public Explainer(History history, ClusterEvents events) {
+this(history, events, Roles.NONE);
+}
+
+public Explainer(History history, ClusterEvents events, Roles roles) {
         this.history = history;
-        this.circumstances = Circumstances.of(history, events);
+        this.circumstances = Circumstances.of(history, events, roles);
     }
 
     /**
@@ -150,6 +155,7 @@ public final class Explainer {
         var sentences = new ArrayList<>(proof.sentences());
         circumstances.finalValue(proof.cited()).ifPresent(sentences::add);
         sentences.addAll(circumstances.of(operation, question, proof.cited(), since));
+        sentences.addAll(CitedEvidence.sentences(proof.cited(), circumstances.events().began()));
         long end = operation.completion().map(Event.Completion::time).orElse(Long.MAX_VALUE);
         EarlierDamage.sentence(circumstances.faults(), end).ifPresent(sentences::add);
         return new Explanation(sentences, proof.cited());

@@ -104,7 +104,7 @@ final class Restarts {
 
     private boolean isAnsweredBy(Operation operation, String node) {
         return history.responder(operation)
-                .filter(responder -> responder.node().equals(node))
+                .filter(responder -> responder.wasReached() && responder.node().equals(node))
                 .isPresent();
     }
 }

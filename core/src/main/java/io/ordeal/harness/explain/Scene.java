@@ -34,7 +34,7 @@ record Scene(long since, long begin, long end, Optional<Responder> responder, So
     }
 
     boolean isAnsweredBy(String node) {
-        return responder.filter(it -> it.node().equals(node)).isPresent();
+        return responder.filter(it -> it.wasReached() && it.node().equals(node)).isPresent();
     }
 
     /** Whether the fault was in force from begin to end. */

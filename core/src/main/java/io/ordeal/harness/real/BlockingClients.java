@@ -1,5 +1,6 @@
 package io.ordeal.harness.real;
 
+import java.util.concurrent.ConcurrentSkipListMap;
 import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.End;
@@ -67,6 +68,11 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
 
     /** While the first clients connect, the latest one instead: a store that starts refuses them for other reasons. */
     private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
+
+    /** The first refusal of each function. It explains nothing once that function has {@link #returned}. */
+    private final Map<String, Exception> refusals = new ConcurrentSkipListMap<>();
+
+    private final Set<String> returned = ConcurrentHashMap.newKeySet();
 
     private volatile boolean areFirstOpen;
     private volatile long begun = System.nanoTime();
@@ -200,7 +206,7 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
 
     /** Returns whether no operation has succeeded for this long since clients have connected, and one has thrown. */
     public boolean haveNeverWorked(Duration limit) {
-        return !hasWorked && firstFailure.get() != null && System.nanoTime() - begun > limit.toNanos();
+        return !hasWorked && firstFailure().isPresent() && System.nanoTime() - begun > limit.toNanos();
     }
 
     /** Lets the next connection to its node go on with a client. */
@@ -222,7 +228,7 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
 
     /** Returns what a client threw first, which tells most about a test that never worked. */
     public Optional<Exception> firstFailure() {
-        return Optional.ofNullable(firstFailure.get());
+        return Optional.ofNullable(firstFailure.get()).or(() -> refusals.entrySet().stream().filter(refusal -> !returned.contains(refusal.getKey())).map(Map.Entry::getValue).findFirst());
     }
 
     /** Closes the clients that no operation waits for. */
@@ -390,7 +396,8 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             Opened<C> open = Objects.requireNonNull(opened);
             try {
                 Result result = calls.perform(open.client(), op);
-                hasWorked = true;
+hasWorked = true;
+returned.add(op.f());
                 String server = open.server().value();
                 Responder responder = calls.answeredBy(open.client())
                         .filter(named -> !named.isBlank())
@@ -400,7 +407,11 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             } catch (InvalidPlanException mistake) {
                 throw mistake;
             } catch (Exception e) {
-                firstFailure.compareAndSet(null, e);
+if (calls.isRefusal(e)) {
+refusals.putIfAbsent(op.f(), e);
+} else {
+firstFailure.compareAndSet(null, e);
+}
                 return calls.reads(op) || (calls.isRefusal(e) && !CertainFailures.followsSilentRetry(e))
                         ? refused(op, "" + e)
                         : new End(Result.info(op.value(), "" + e), State.BROKEN, Optional.empty());

@@ -73,7 +73,7 @@ final class OperationColumns {
         all.column(operation ->
                 keyed ? key(operation).map(key -> number(all.keys, key)).orElse(0) : 0);
         all.column(operation -> all.responder(operation)
-                .map(node -> number(all.nodes, cut(node.node())))
+                .map(node -> number(all.nodes, cut(node.wasReached() ? node.node() : "client of " + node.node())))
                 .orElse(0));
         all.column(operation -> all.responder(operation)
                 .map(Responder::term)

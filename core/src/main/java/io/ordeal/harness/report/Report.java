@@ -1,5 +1,6 @@
 package io.ordeal.harness.report;
 
+import io.ordeal.nemesis.topology.NodeName;
 import static io.ordeal.harness.report.Markup.head;
 import static io.ordeal.harness.report.Markup.row;
 import static io.ordeal.harness.report.Markup.text;
@@ -24,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the report of a run as one HTML page that needs nothing but a browser: what broke first, everything else below. */
@@ -62,8 +62,7 @@ public final class Report {
     public static String html(TestPlan plan, List<String> leftOut, Instant date, RunResults results, Path folder) {
         var report = new Report(subject(plan), results, true);
         List<Workload> workloads = Workloads.parts(plan);
-        List<String> nodes = IntStream.rangeClosed(1, plan.nodes())
-                .mapToObj(number -> "n" + number)
+        List<String> nodes = plan.members().stream().map(NodeName::value)
                 .toList();
         return report.page(
                 new PageData(results, report.violations, true, workloads, nodes),

@@ -1,5 +1,6 @@
 package io.ordeal.harness.run;
 
+import java.math.BigInteger;
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.State;
 import io.ordeal.harness.client.ClientFactory;
@@ -26,7 +27,10 @@ final class Worker {
     private final Cluster cluster;
     private final ClientFactory clients;
     private final Duration opTimeout;
-    private final int threads;
+    
+/** A multiple of the numbers of threads and of serving nodes, so that the next process has the same thread and the same node. */
+private final long step;
+
     private final Roles roles;
     private final Runnable available;
     private long process;
@@ -39,7 +43,9 @@ final class Worker {
         this.cluster = cluster;
         this.clients = clients;
         this.opTimeout = plan.opTimeout();
-        this.threads = plan.concurrency();
+        long threads = plan.concurrency();
+long serving = plan.roles().servingAmong(plan.members()).size();
+this.step = threads * serving / BigInteger.valueOf(threads).gcd(BigInteger.valueOf(serving)).longValue();
         this.roles = plan.roles();
         this.process = thread;
         this.available = available;
@@ -82,7 +88,7 @@ final class Worker {
             disconnect();
         }
         if (unknown) {
-            process += threads;
+            process += step;
         }
         if (end.state() == State.REFUSED) {
             backingOff = true;

@@ -284,6 +284,10 @@ public final class RunExecution {
         @Override
         public void onEvent(Event event, Optional<Responder> responder) {
             if (event.index() == 0) {
+                if (plan.cluster() != ClusterKind.SIM) {
+                    Instant began = Instant.now().minusNanos(event.time());
+                    files.attempt(() -> ClusterEvents.writeTimeOfDay(folder().nodes(), began));
+                }
                 files.attempt(atFirstEvent);
             }
             files.append(event, responder);

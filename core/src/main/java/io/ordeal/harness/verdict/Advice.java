@@ -11,6 +11,10 @@ final class Advice {
 
     private Advice() {}
 
+    static String of(TestPlan plan, String inJava, String withStoreFile, String onCommandLine) {
+        return of(plan, inJava, plan.definition().isEmpty() ? onCommandLine : withStoreFile);
+    }
+
     static String of(TestPlan plan, String inJava, String onCommandLine) {
         return UserTest.of(plan).isPresent() || plan.system().equals(CONTAINERS) ? inJava : onCommandLine;
     }

@@ -1,5 +1,8 @@
 package io.ordeal.harness.verdict;
 
+import java.util.Collection;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -8,7 +11,6 @@ import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.events.MajoritySide;
 import io.ordeal.harness.events.SteadyMajority;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.run.ClientRouting;
 import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.op.Event;
@@ -19,7 +21,6 @@ import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -58,47 +59,8 @@ final class Availability {
     /** The same for one node, where no other message can replace a lost one. */
     private static final int MIN_ATTEMPTS_AT_NODE = 6;
 
-    /** The limit of recovery in simulation for which the limits there are made. */
-    private static final Duration USUAL = Duration.ofSeconds(20);
-
-    /** No store has to elect a leader in less time, unless the limit of recovery is below it. */
-    private static final Duration ELECTION = Duration.ofSeconds(10);
-
-    /** The same for stores that Ordeal does not know: some suspect a leader only after ten seconds. */
-    private static final Duration UNKNOWN_ELECTION = Duration.ofSeconds(15);
-
-    /**
-     * Limits for a majority. Nodes that come back, or their connections, have the whole limit of recovery; those that were served
-     * before only need to elect a leader.
-     *
-     * @param election time before an outage counts after nodes were lost
-     * @param reunion the same after nodes came back
-     * @param silence how long clients must have tried in vain after that
-     */
-    private record Limits(Duration election, Duration reunion, Duration silence) {
-
-        static Limits of(TestPlan plan) {
-            Duration limit = plan.recoveryLimit();
-            if (plan.cluster() == ClusterKind.SIM && plan.system().equals(TestPlan.DEFAULT_SYSTEM)) {
-                // Several times what a correct server takes there, where no machine is slow.
-                long percent = Math.max(100, limit.multipliedBy(100).dividedBy(USUAL));
-                return new Limits(
-                        Duration.ofMillis(18 * percent),
-                        Duration.ofMillis(30 * percent),
-                        Duration.ofMillis(15 * percent));
-            }
-            Duration election = TestPlan.isBundled(plan.system()) ? ELECTION : UNKNOWN_ELECTION;
-            Duration least = limit.compareTo(election) < 0 ? limit : election;
-            Duration silence = Collections.max(List.of(limit.dividedBy(3), least));
-            return new Limits(Duration.ZERO, limit.minus(silence), silence);
-        }
-
-        /** @param settled whether all nodes have served clients since any of them came back */
-        long beginOn(MajoritySide side, boolean settled) {
-            long elected = side.from() + election.toNanos();
-            return settled ? elected : Math.max(elected, side.settling() + reunion.toNanos());
-        }
-    }
+    /** How the summary begins if no outage could have been found. */
+    static final String NOT_JUDGED = "availability was not judged: ";
 
     /** Operations in a row that were not served. */
     private static final class Outage {
@@ -133,14 +95,19 @@ final class Availability {
         }
     }
 
-    /** A sentence about an outage, and its times. */
-    private record Unserved(String text, long from, long until) {}
+    /** A sentence about an outage, and its times; and what to say about its limit. */
+    private record Unserved(String text, long from, long until, String limit, Optional<String> doubt) {}
 
     private final TestPlan plan;
     private final History history;
     private final List<NodeName> nodes;
+ private final List<NodeName> serving;
+
+/** Whether clients may have asked other nodes than their own. */
+private final boolean clientsChoose;
+
     private final Set<NodeName> firstMembers;
-    private final Limits limits;
+    private final ServiceLimits limits;
     private final long opTimeout;
     private final long healed;
 
@@ -154,8 +121,10 @@ final class Availability {
         this.plan = plan;
         this.history = history;
         this.nodes = plan.members();
+this.serving = plan.roles().servingAmong(nodes);
+this.clientsChoose = history.operations().stream().flatMap(operation -> history.responder(operation).stream()).anyMatch(responder -> !responder.wasReached() || !responder.contacted().equals(responder.node()));
         this.firstMembers = Set.copyOf(nodes);
-        this.limits = Limits.of(plan);
+        this.limits = ServiceLimits.of(plan);
         this.opTimeout = plan.opTimeout().toNanos();
         this.healed = phases.healed().orElse(Long.MAX_VALUE);
         this.lastOffered = phases.main().stream()
@@ -168,22 +137,24 @@ final class Availability {
     }
 
     /**
-     * Returns a finding for each outage; one in all if there was none; none if no majority was well for long enough.
+     * Returns a finding for each outage; one in all if there was none, or if no majority was well for long enough.
      */
     static List<Finding> findings(TestPlan plan, History history, RunPhases phases, Overload overload) {
         var availability = new Availability(plan, history, phases);
         Duration lag = RunPhases.lag(history, 0);
-        List<MajoritySide> certain = MajoritySide.in(history, availability.nodes).stream()
+        List<MajoritySide> certain = MajoritySide.in(history, availability.nodes, plan.roles()).stream()
                 .filter(availability::isCertain)
                 .toList();
         List<MajoritySide> sides = certain.stream()
-                .filter(side -> side.until() - availability.begin(side) >= availability.limits.silence.toNanos())
+                .filter(side -> side.until() - availability.begin(side) >= availability.limits.silence().toNanos())
                 .toList();
         List<Unserved> found = sides.stream()
                 .flatMap(side -> availability.outages(side).stream())
                 .toList();
         List<Finding> outages = (found.isEmpty() ? availability.lasting(certain).stream() : found.stream())
-                .map(outage -> overload.outage(NAME, outage.text(), outage.from(), outage.until(), lag))
+                .map(outage -> outage.doubt()
+ .map(why -> new Finding(NAME, Verdict.UNKNOWN, outage.text() + "; but " + why).notRequired())
+ .orElseGet(() -> overload.outage(NAME, outage.text(), outage.from(), outage.until(), lag).advising(outage.limit())))
                 .toList();
         if (!outages.isEmpty()) {
             return outages;
@@ -192,14 +163,24 @@ final class Availability {
         double seconds =
                 sides.stream().mapToLong(side -> side.until() - side.from()).sum() / 1e9;
         return sides.isEmpty() || untested.isPresent()
-                ? untested.stream().toList()
+                ? List.of(untested.orElseGet(availability::notJudged))
                 : List.of(new Finding(
                         NAME,
                         Verdict.VALID,
                         String.format(
                                 Locale.ROOT,
-                                "clients were served while a majority had no fault, %.1f s in all",
-                                seconds)));
+                                "clients were served while %s had no fault, %.1f s in all",
+ availability.enough(), seconds)));
+    }
+
+    private String enough() {
+        return plan.roles().equals(Roles.NONE) ? "a majority" : "enough nodes of each role";
+    }
+
+    private Finding notJudged() {
+        String why = "there was no time of %s in which %s had no fault and nothing else changed; let faults and the run last longer"
+                .formatted(ServiceLimits.text(limits.silence()), enough());
+        return new Finding(NAME, Verdict.UNKNOWN, NOT_JUDGED + why).notRequired();
     }
 
     /**
@@ -237,7 +218,7 @@ final class Availability {
     /** A node that has answered while it was stopped was started by something else than the nemesis. */
     private boolean isCertain(MajoritySide side) {
         return during(side).stream()
-                .noneMatch(operation -> history.responder(operation)
+                .noneMatch(operation -> history.responder(operation).filter(Responder::wasReached)
                         .map(responder -> side.stopped().get(new NodeName(responder.node())))
                         .filter(stop -> operation.invocation().time() >= stop.from() && end(operation) < stop.until())
                         .isPresent());
@@ -252,7 +233,7 @@ final class Availability {
      * was short.
      */
     private Optional<Unserved> lasting(List<MajoritySide> sides) {
-        return SteadyMajority.in(history, nodes, plan.recoveryLimit()).stream()
+        return SteadyMajority.in(history, nodes, plan.roles(), limits.lasting()).stream()
                 .flatMap(steady -> lasting(steady, sides).stream())
                 .findFirst();
     }
@@ -269,7 +250,7 @@ final class Availability {
             boolean concerned = steady.nodes().contains(node.get());
             if (isServed(operation)) {
                 // Another node may answer what was sent to one of these.
-                if (concerned || steady.nodes().contains(ClientRouting.node(operation.process(), nodes))) {
+                if (concerned || steady.nodes().contains(ClientRouting.node(operation.process(), serving))) {
                     if (isLasting(outage, sides)) {
                         break;
                     }
@@ -279,13 +260,13 @@ final class Availability {
                 outage.add(tried(steady, operation), node.get(), operation.process() % plan.concurrency());
             }
         }
-        return isLasting(outage, sides) ? Optional.of(text(steady, "operations", outage)) : Optional.empty();
+        return isLasting(outage, sides) ? Optional.of(text(steady, "operations", outage, limits.exceededUnderChangingFaults(), Optional.empty())) : Optional.empty();
     }
 
     /** @param sides while another node could interfere, a majority may rightly wait for it, so that some of the time must be theirs */
     private boolean isLasting(Outage outage, List<MajoritySide> sides) {
         return outage.attempts >= MIN_ATTEMPTS
-                && outage.until - outage.from >= plan.recoveryLimit().toNanos()
+                && outage.until - outage.from >= limits.lasting().toNanos()
                 && common(sides, outage.from, outage.until) >= limits.silence().toNanos();
     }
 
@@ -327,14 +308,40 @@ final class Availability {
         Outage reads = found.computeIfPresent(READS, (_, outage) -> atNodes(outage, found));
         Outage changes = found.get(CHANGES);
         if (reads != null && changes != null) {
-            return List.of(text(side, "operations", reads.plus(changes)));
+            return List.of(text(side, "operations", reads.plus(changes), Optional.empty()));
         }
         if (reads != null || changes != null) {
             found.keySet().retainAll(List.of(READS, CHANGES));
         }
+        Optional<String> doubt = reads == null && changes == null ? lostNeighbours(side, found.values()) : Optional.empty();
         return found.entrySet().stream()
-                .map(entry -> text(side, entry.getKey().equals(CHANGES) ? CHANGES : READS, entry.getValue()))
+                .map(entry -> text(side, entry.getKey().equals(CHANGES) ? CHANGES : READS, entry.getValue(), doubt))
                 .toList();
+    }
+
+    /** Each gateway may be tied to one node of another role. That explains as many silent gateways as there are such nodes with a fault. */
+    private Optional<String> lostNeighbours(MajoritySide side, Collection<Outage> outages) {
+        Roles roles = plan.roles();
+        var lost = new TreeSet<>(side.members());
+        lost.removeIf(node -> side.nodes().contains(node) || roles.isSpared(node) || outages.stream()
+                .anyMatch(outage -> roles.roleOf(outage.nodes.first()).equals(roles.roleOf(node))));
+        return outages.size() <= lost.size()
+                ? Optional.of("other nodes served clients, and this one may depend on " + names(lost))
+                : Optional.empty();
+    }
+
+    /** Says how to correct the test if the store needs the nodes that had a fault. */
+    private String needs(MajoritySide side) {
+        String roles = plan.roles().all().stream()
+                .filter(role -> side.members().stream().anyMatch(node -> role.has(node) && !side.nodes().contains(node) && !plan.roles().isSpared(node)))
+                .map(Role::name)
+                .collect(joining(" or "));
+        return roles.isEmpty() ? "" : ". If the store needs more nodes of %s, %s"
+                .formatted(roles, Advice.of(plan, "call needs(role, n)", "set `needs:` for the role in the store file"));
+    }
+
+    private Unserved text(MajoritySide side, String what, Outage outage, Optional<String> doubt) {
+        return text(side, what, outage, limits.exceeded(side, begin(side), outage.from) + needs(side), doubt);
     }
 
     /**
@@ -374,10 +381,10 @@ final class Availability {
     }
 
     /** Names the nodes and clients that were not served, unless all were not. */
-    private Unserved text(MajoritySide side, String what, Outage outage) {
+    private Unserved text(MajoritySide side, String what, Outage outage, String limit, Optional<String> doubt) {
         String text = "%s failed from %s to %s (%s in a row%s), although %s had no fault%s since %s"
                 .formatted(
-                        outage.nodes.containsAll(side.members()) ? "all " + what : what + " at " + names(outage.nodes),
+                        outage.nodes.containsAll(plan.roles().servingAmong(List.copyOf(side.members()))) ? "all " + what : what + (clientsChoose ? " of the clients of " : " at ") + names(outage.nodes),
                         OperationTime.seconds(outage.from),
                         OperationTime.seconds(outage.until),
                         outage.attempts,
@@ -385,7 +392,7 @@ final class Availability {
                         names(side.nodes()),
                         side.nodes().size() == 1 ? "" : " and were connected",
                         OperationTime.seconds(side.from()));
-        return new Unserved(text, outage.from, outage.until);
+        return new Unserved(text, outage.from, outage.until, limit, doubt);
     }
 
     private static String names(SortedSet<NodeName> nodes) {
@@ -430,10 +437,10 @@ final class Availability {
     /** Returns the node that an operation was sent to; empty if it had no answer, and the members have changed. */
     private Optional<NodeName> node(MajoritySide side, Operation operation) {
         Optional<NodeName> answering =
-                history.responder(operation).map(Responder::node).map(NodeName::new);
+                history.responder(operation).map(Responder::contacted).map(NodeName::new);
         return answering.isPresent() || !side.members().equals(firstMembers)
                 ? answering
-                : Optional.of(ClientRouting.node(operation.process(), nodes));
+                : Optional.of(ClientRouting.node(operation.process(), serving));
     }
 
     /** Returns whether an operation changes nothing. */

@@ -138,6 +138,13 @@ public final class DamageFinding {
 
     /** Without an intact majority, a store is right only if its nodes notice each damage. */
     private String extent() {
+        if (!plan.roles().all().isEmpty()) {
+            return plan.roles().all().stream()
+                    .filter(role -> 2 * nodes().stream().filter(role::has).count() >= role.nodes().size())
+                    .findFirst()
+                    .map(role -> " (no majority of %s is intact, so its nodes must notice their damage)".formatted(role.name()))
+                    .orElse("");
+        }
         if (2 * nodes().size() < plan.nodes()) {
             return "";
         }

@@ -118,7 +118,7 @@ final class FaultCoverage {
         if (faults.isEmpty() || faults.stream().anyMatch(fault -> succeededDuring(fault) > 0)) {
             return Optional.empty();
         }
-        List<ConnectedMajority> majorities = ConnectedMajority.in(history, plan.members());
+        List<ConnectedMajority> majorities = ConnectedMajority.in(history, plan.members(), plan.roles());
         long limit = plan.timeLimit().toNanos();
         long chance = overlap(majorities, first, limit);
         if (succeeded.isEmpty() || (start(succeeded.getFirst()) >= limit && chance >= CHANCE)) {

@@ -41,6 +41,11 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
         return new Finding(checker, other, summary, evidence, required);
     }
 
+    /** Adds a sentence to an invalid finding. Other findings already say what to change. */
+    Finding advising(String advice) {
+        return verdict == Verdict.INVALID ? new Finding(checker, verdict, summary + ". " + advice, evidence, required) : this;
+    }
+
     /** Returns the same finding, on which the verdict of the run does not depend. */
     Finding notRequired() {
         return verdict == Verdict.VALID || !required
@@ -50,7 +55,7 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
 
     /** Whether it says that clients were not served, or were. */
     boolean isOutage() {
-        return checker.equals(Availability.NAME) || checker.equals(Recovery.NAME);
+        return (checker.equals(Availability.NAME) && !summary.startsWith(Availability.NOT_JUDGED)) || checker.equals(Recovery.NAME);
     }
 
     /** Whether it is about a node that ended by itself. */

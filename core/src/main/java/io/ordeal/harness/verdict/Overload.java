@@ -42,7 +42,7 @@ final class Overload {
      * @param lag how long the harness itself was not scheduled
      */
     Finding outage(String checker, String what, long from, long until, Duration lag) {
-        Optional<String> excuse = killedFromOutside()
+        Optional<String> excuse = killedFromOutside().or(() -> heldDown(until))
                 .or(() -> starvation(from, until).filter(_ -> ended.isEmpty()))
                 .or(() -> lateness(lag))
                 .or(() -> ShortTimeout.between(plan, history, from, until).filter(_ -> ended.isEmpty()));
@@ -62,6 +62,15 @@ final class Overload {
                 checker,
                 Verdict.INVALID,
                 what + (isSaturated ? "; the nodes themselves kept the processors of the host busy" : ""));
+    }
+
+    /** Ordeal starts no node during the recovery, although a supervisor would. */
+    private Optional<String> heldDown(long until) {
+        return ended.stream()
+                .filter(node -> node.restart() == EndedNode.Restart.RUNS && plan.roles().isSupervised(node.node()))
+                .findFirst()
+                .filter(_ -> until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE))
+                .map(node -> node.node() + " ended by itself, and Ordeal did not start it again as its supervisor would");
     }
 
     private Optional<String> killedFromOutside() {

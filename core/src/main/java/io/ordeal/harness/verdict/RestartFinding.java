@@ -1,5 +1,7 @@
 package io.ordeal.harness.verdict;
 
+import java.util.function.Predicate;
+import io.ordeal.histories.op.Responder;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
@@ -89,6 +91,10 @@ final class RestartFinding {
 
     /** Only a node that does not start without any fault is wrong for certain. Some stores end on purpose, and rely on being started again. */
     private Finding finding() {
+        if (ended.exitCode() == 0 && plan.roles().servingAmong(List.of(node)).isEmpty()) {
+            return note("%s ended by itself, and serves no clients; if it only sets the cluster up, name it %s"
+                    .formatted(node, Advice.of(plan, "in once(…)", "under `once:` in the store file")));
+        }
         String once = node + " ended by itself" + lastAnswer(0);
         return switch (ended.restart()) {
             case RUNS -> note(once + ", and kept running when it was started after the run");
@@ -145,17 +151,22 @@ final class RestartFinding {
 
     /** Says when the node last served a client; nothing if it has served none since a time. */
     private String lastAnswer(long since) {
-        OptionalLong last = lastAnswer();
+        OptionalLong own = lastAnswer();
+        OptionalLong last = own.isPresent() ? own : lastAnswer(_ -> true);
         return last.isPresent() && last.getAsLong() > since
-                ? " after its last answer at " + OperationTime.seconds(last.getAsLong())
+                ? (own.isPresent() ? " after its last answer at " : "; its clients had their last answer at ") + OperationTime.seconds(last.getAsLong())
                 : "";
     }
 
     private OptionalLong lastAnswer() {
+        return lastAnswer(Responder::wasReached);
+    }
+
+    private OptionalLong lastAnswer(Predicate<Responder> which) {
         return history.operations().stream()
                 .filter(operation -> operation.outcome() == Outcome.OK)
                 .filter(operation -> history.responder(operation)
-                        .filter(responder -> responder.node().equals(node.value()))
+                        .filter(responder -> responder.node().equals(node.value()) && which.test(responder))
                         .isPresent())
                 .mapToLong(operation -> operation.completion().orElseThrow().time())
                 .max();

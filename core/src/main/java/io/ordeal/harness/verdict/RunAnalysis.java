@@ -80,7 +80,7 @@ public final class RunAnalysis {
         findings.addAll(RestartFinding.findings(plan, history));
         var coverage = new FaultCoverage(history, phases);
         String remarks = inRecovery(phases)
-                + coverage.figures()
+                + coverage.figures() + UntestedParts.withoutClient(plan)
                 + overload.starvation()
                         .map(why -> "; " + why)
                         .orElseGet(() -> missedRate(plan, phases.main(), stats.getLast()));
@@ -107,7 +107,17 @@ public final class RunAnalysis {
             }
             findings.removeIf(finding -> finding.verdict() == Verdict.VACUOUS);
         }
-        return new RunResults(history, inside.nodeEvents(), findings, recovery.served());
+        return withUntested(plan, new RunResults(history, inside.nodeEvents(), findings, recovery.served(), plan.roles()));
+    }
+
+    private static RunResults withUntested(TestPlan plan, RunResults judged) {
+        RunResults results = judged;
+        if (judged.verdict() == Verdict.VALID) {
+            for (Finding finding : UntestedParts.findings(plan, judged.windows())) {
+                results = results.with(finding);
+            }
+        }
+        return results;
     }
 
     /** Returns whether a checker of the workload finds a violation in a history, whose run need not be complete. */

@@ -1,5 +1,6 @@
 package io.ordeal.harness.verdict;
 
+import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.events.ClusterActivity;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.events.FaultWindow;
@@ -26,6 +27,7 @@ public final class RunResults {
     private final RunPhases phases;
     private final List<Finding> findings;
     private final Optional<Duration> recovery;
+private final Roles roles;
     private @Nullable List<Explanation> explanations;
 
     /**
@@ -33,6 +35,11 @@ public final class RunResults {
      * @param recovery time from the healing of the faults until every client had been served; empty if that never happened
      */
     public RunResults(History history, ClusterEvents nodeEvents, List<Finding> findings, Optional<Duration> recovery) {
+this(history, nodeEvents, findings, recovery, Roles.NONE);
+}
+
+RunResults(History history, ClusterEvents nodeEvents, List<Finding> findings, Optional<Duration> recovery, Roles roles) {
+this.roles = roles;
         this.history = history;
         this.nodeEvents = nodeEvents;
         this.phases = RunPhases.of(history);
@@ -46,7 +53,7 @@ public final class RunResults {
                 history,
                 nodeEvents,
                 Stream.concat(findings.stream(), Stream.of(other)).toList(),
-                recovery);
+recovery, roles);
     }
 
     public History history() {
@@ -129,7 +136,7 @@ public final class RunResults {
     public synchronized List<Explanation> explanations() {
         List<Explanation> known = explanations;
         if (known == null) {
-            var explainer = new Explainer(history, nodeEvents);
+            var explainer = new Explainer(history, nodeEvents, roles);
             known = findings.stream()
                     .filter(finding -> finding.decides(Verdict.INVALID))
                     .flatMap(finding -> finding

@@ -1,5 +1,6 @@
 package io.ordeal.harness.events;
 
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ class MajoritySideTest {
             events.add(new Disturbance(2L * i + 1, time, "x", ended));
         }
         events.add(new Disturbance(2L * faults.length, (faults.length + 1) * 1000L, "phase", "recovery"));
-        return MajoritySide.in(History.of(events), FIVE).stream()
+        return MajoritySide.in(History.of(events), FIVE, Roles.NONE).stream()
                 .map(side -> side.from() / 1000 + "-" + side.until() / 1000 + " "
                         + side.nodes().stream().map(NodeName::value).collect(joining(" "))
                         + (side.joined() ? " joined" : ""))
@@ -73,7 +74,7 @@ class MajoritySideTest {
                 new Disturbance(3, 5000, "x", ended(rollback)),
                 new Disturbance(4, 6000, "phase", "recovery")));
 
-        assertThat(MajoritySide.in(history, FIVE))
+        assertThat(MajoritySide.in(history, FIVE, Roles.NONE))
                 .extracting(MajoritySide::from)
                 .containsExactly(0L, 5000L);
     }

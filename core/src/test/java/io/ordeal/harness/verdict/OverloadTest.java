@@ -61,7 +61,7 @@ class OverloadTest {
     void nodesThatSpinAreNotExcused() {
         Finding finding = availability(outage(4, 40, 950, 1900), ServiceHistory.plan(41));
         assertThat(finding.verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(finding.summary()).endsWith("the nodes themselves kept the processors of the host busy");
+        assertThat(finding.summary()).contains("the nodes themselves kept the processors of the host busy");
     }
 
     @Test

@@ -43,7 +43,7 @@ class ServiceTest {
                     .as("answer at %s", firstAnswer)
                     .hasValueSatisfying(finding -> assertThat(finding.summary())
                             .startsWith("reads at n2 n3 failed from 2.")
-                            .endsWith(
+                            .contains(
                                     ", by clients 1 2), although n2 n3 had no fault and were connected since 2.000 s"));
         }
     }
@@ -78,11 +78,11 @@ class ServiceTest {
         assertThat(results.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(found(results, "recovery"))
                 .hasValueSatisfying(finding -> assertThat(finding.summary())
-                        .isEqualTo("client 1 of n2 was not served within 12 s of healing (cannot connect)"));
+                        .startsWith("client 1 of n2 was not served within 12 s of healing (cannot connect)"));
         assertThat(found(results, "availability"))
                 .hasValueSatisfying(finding -> assertThat(finding.summary())
                         .startsWith("reads at n2 failed from 3.5")
-                        .endsWith(", by client 1), although n1 n2 n3 had no fault and were connected since 3.500 s"));
+                        .contains(", by client 1), although n1 n2 n3 had no fault and were connected since 3.500 s"));
     }
 
     /** n1 has a fault for 5 s every 10 s. The others never have one. */
@@ -120,7 +120,7 @@ class ServiceTest {
                     .singleElement()
                     .asString()
                     .startsWith("operations at n2 n3 failed from 1.913 s to 61.913 s")
-                    .endsWith(", by clients 1 2), although n2 n3 had no fault and were connected since 0.000 s");
+                    .contains(", by clients 1 2), although n2 n3 had no fault and were connected since 0.000 s");
             assertThat(slow.judged(ServiceHistory.plan(62)).outages()).as(fault).isEmpty();
         });
     }
@@ -188,7 +188,7 @@ class ServiceTest {
         assertThat(results.verdict()).isEqualTo(Verdict.VALID);
         assertThat(results.explanations()).isEmpty();
         assertThat(results.outages()).hasSize(2).noneMatch(outage -> outage.contains("required"));
-        assertThat(found(results, "recovery").orElseThrow().summary()).endsWith("; not required");
+        assertThat(found(results, "recovery").orElseThrow().summary()).contains("; not required");
     }
 
     /** All operations fail from the first fault until the healing. */

@@ -1,5 +1,6 @@
 package io.ordeal.harness.cli.console;
 
+import io.ordeal.harness.verdict.UntestedParts;
 import io.ordeal.harness.explain.Explanation;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
@@ -100,6 +101,9 @@ public final class RunSummary {
                 .anyMatch(finding ->
                         finding.checker().equals(KillFinding.NAME) && finding.verdict() == Verdict.UNKNOWN)) {
             early += (early.isEmpty() ? "" : "; ") + "power failures were not fully tested";
+        }
+        if (results.findings().stream().anyMatch(finding -> finding.checker().equals(UntestedParts.LEADER))) {
+            early += (early.isEmpty() ? "" : "; ") + "no fault was aimed at a known leader";
         }
         return early;
     }

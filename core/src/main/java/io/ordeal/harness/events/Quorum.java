@@ -1,0 +1,45 @@
+package io.ordeal.harness.events;
+
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.util.Collection;
+import java.util.List;
+
+/** Decides which nodes are enough to serve clients: a majority of equal nodes, or as many of each role as it needs. */
+public record Quorum(Roles roles) {
+
+    /** @param members all nodes of the cluster at that moment */
+    public boolean isMet(Collection<NodeName> nodes, Collection<NodeName> members) {
+        if (roles.equals(Roles.NONE)) {
+            return nodes.size() > members.size() / 2;
+        }
+        return !roles.servingAmong(List.copyOf(nodes)).isEmpty()
+                && roles.all().stream().allMatch(role -> count(role, nodes) >= needs(role, members));
+    }
+
+    /** Returns whether the role of one of these nodes has enough of them without it. */
+    boolean canSpare(NodeName node, Collection<NodeName> nodes, Collection<NodeName> members) {
+        return roles.roleOf(node)
+                .map(role -> count(role, nodes) > needs(role, members))
+                .orElse(true);
+    }
+
+    /** Returns whether a node only looks on, as a monitor does. It keeps its links in partitions, and cannot lead. */
+    boolean isBystander(NodeName node) {
+        return roles.isSpared(node)
+                && !roles.serving().contains(node)
+                && roles.roleOf(node).filter(role -> role.needs() == 0).isPresent();
+    }
+
+    /** A role whose members have changed needs no fewer nodes than at the start, and can lose no more. */
+    private static long needs(Role role, Collection<NodeName> members) {
+        long size = count(role, members);
+        long added = Math.max(0, size - role.nodes().size());
+        return role.needs() == 0 ? 0 : Math.max(1, Math.min(size, role.needs() + added));
+    }
+
+    private static long count(Role role, Collection<NodeName> nodes) {
+        return nodes.stream().filter(role::has).count();
+    }
+}

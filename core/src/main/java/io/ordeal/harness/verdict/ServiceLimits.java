@@ -1,0 +1,88 @@
+package io.ordeal.harness.verdict;
+
+import io.ordeal.harness.events.MajoritySide;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * How long clients may go without an answer. Nodes that come back, or their connections, have the whole limit of recovery; those that
+ * were served before only need to elect a leader.
+ *
+ * @param election time before an outage counts after nodes were lost
+ * @param reunion the same after nodes came back
+ * @param silence how long clients must have tried in vain after that
+ */
+record ServiceLimits(TestPlan plan, Duration election, Duration reunion, Duration silence) {
+
+    /** The limit of recovery in simulation for which the limits there are made. */
+    private static final Duration USUAL = Duration.ofSeconds(20);
+
+    /** No store has to elect a leader in less time, unless the limit of recovery is below it. */
+    private static final Duration ELECTION = Duration.ofSeconds(10);
+
+    /** The same for stores that Ordeal does not know: some suspect a leader only after ten seconds. */
+    private static final Duration UNKNOWN_ELECTION = Duration.ofSeconds(15);
+
+    static ServiceLimits of(TestPlan plan) {
+        Duration limit = Collections.max(List.of(plan.recoveryLimit(), plan.failover()));
+        if (plan.failover().isPositive()) {
+            return new ServiceLimits(plan, Duration.ZERO, limit.minus(plan.failover()), plan.failover());
+        }
+        if (plan.cluster() == ClusterKind.SIM && plan.system().equals(TestPlan.DEFAULT_SYSTEM)) {
+            // Several times what a correct server takes there, where no machine is slow.
+            long percent = Math.max(100, limit.multipliedBy(100).dividedBy(USUAL));
+            return new ServiceLimits(
+                    plan, Duration.ofMillis(18 * percent), Duration.ofMillis(30 * percent), Duration.ofMillis(15 * percent));
+        }
+        Duration election = TestPlan.isBundled(plan.system()) ? ELECTION : UNKNOWN_ELECTION;
+        Duration least = limit.compareTo(election) < 0 ? limit : election;
+        Duration silence = Collections.max(List.of(limit.dividedBy(3), least));
+        return new ServiceLimits(plan, Duration.ZERO, limit.minus(silence), silence);
+    }
+
+    /** @param settled whether all nodes have served clients since any of them came back */
+    long beginOn(MajoritySide side, boolean settled) {
+        long elected = side.from() + election.toNanos();
+        return settled ? elected : Math.max(elected, side.settling() + reunion.toNanos());
+    }
+
+    /** Returns how long an outage may last while faults on other nodes come and go. One failover may follow another. */
+    Duration lasting() {
+        return Collections.max(List.of(plan.recoveryLimit(), plan.failover().multipliedBy(2)));
+    }
+
+    /**
+     * Names the limit that an outage has exceeded, and how to change it.
+     *
+     * @param counted from when on an outage counts on this side
+     */
+    String exceeded(MajoritySide side, long counted, long outage) {
+        long elected = side.from() + election.toNanos();
+        if (counted > Math.max(elected, outage)) {
+            return "The limit is %s after nodes or connections came back; %s"
+                    .formatted(text(reunion.plus(silence)), raiseRecovery(plan));
+        }
+        return "The limit for a failover is %s; to allow more, %s"
+                .formatted(
+                        text(outage < elected ? election.plus(silence) : silence),
+                        Advice.of(plan, "call failover(Duration)", "set `failover:` in the store file, or use --failover", "use --failover"));
+    }
+
+    /** Names the limit of {@link #lasting}, and how to change it. */
+    String exceededUnderChangingFaults() {
+        return "The limit is %s while other faults come and go; %s".formatted(text(lasting()), raiseRecovery(plan));
+    }
+
+    /** The limit of recovery is never below the time for a failover, which is all that a JUnit test can set. */
+    static String raiseRecovery(TestPlan plan) {
+        return "to allow more, " + Advice.of(plan, "call failover(Duration)", "raise --recovery-limit");
+    }
+
+    static String text(Duration limit) {
+        return BigDecimal.valueOf(limit.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+    }
+}

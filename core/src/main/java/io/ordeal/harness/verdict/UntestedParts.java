@@ -1,0 +1,117 @@
+package io.ordeal.harness.verdict;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.harness.events.FaultWindow;
+import io.ordeal.harness.plan.Count;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.Grudge;
+import io.ordeal.nemesis.fault.PartitionShape;
+import io.ordeal.nemesis.fault.Target;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says which parts of a cluster a valid run has not tested: its leader, roles, or nodes without a client. No verdict depends on it. */
+public final class UntestedParts {
+
+    /** The name of the finding that says that no fault was aimed at a known leader. */
+    public static final String LEADER = "leader";
+
+    private static final String ROLES = "roles";
+
+    /** What the remark of a fault says if it has not got the leader that it asked for. */
+    private static final String MISSED = "at random instead";
+
+    private UntestedParts() {}
+
+    static List<Finding> findings(TestPlan plan, List<FaultWindow> windows) {
+        List<NemesisEvent> effective = windows.stream()
+                .filter(FaultWindow::tookEffect)
+                .map(FaultWindow::injection)
+                .toList();
+        if (effective.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(leader(plan, effective).stream(), roles(plan, effective).stream())
+                .toList();
+    }
+
+    /** Ordeal always knows how to find the leader of a bundled system, so only a failed search is worth a line there. */
+    private static Optional<Finding> leader(TestPlan plan, List<NemesisEvent> faults) {
+        List<NemesisEvent> aimed =
+                faults.stream().filter(event -> asksForLeader(event.fault())).toList();
+        boolean isBundled = TestPlan.isBundled(plan.system());
+        if (plan.nodes() == 1
+                || (isBundled && aimed.isEmpty())
+                || aimed.stream().anyMatch(event -> !event.remark().orElse("").contains(MISSED))) {
+            return Optional.empty();
+        }
+        String how = Advice.of(plan, "leader(…)", "`leader:` in the store file");
+        String advice = isBundled
+                ? "none could be chosen at those moments; let the run last longer"
+                : aimed.isEmpty()
+                        ? "if the store has one, say how to find it with %s, and aim a fault at `leader`".formatted(how)
+                        : "if the store has one, add or correct " + how;
+        return Optional.of(note(LEADER, "no fault was aimed at a known leader: " + advice));
+    }
+
+    private static boolean asksForLeader(Fault fault) {
+        return (fault instanceof Fault.OnNodes aimed && aimed.target().equals(Target.Selector.LEADER))
+                || (fault instanceof Fault.Partition(PartitionShape shape) && shape.name().contains("LEADER"));
+    }
+
+    /** Roles that the test has spared are left out. */
+    private static Optional<Finding> roles(TestPlan plan, List<NemesisEvent> faults) {
+        List<NodeName> hit = faults.stream().flatMap(UntestedParts::hit).distinct().toList();
+        List<String> missed = plan.roles().all().stream()
+                .filter(role -> !plan.roles().spared().containsAll(role.nodes()))
+                .filter(role -> hit.stream().noneMatch(role::has))
+                .map(Role::name)
+                .toList();
+        return missed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(note(
+                        ROLES,
+                        "no fault took effect on the %s %s; let the run last longer, or name %s in a schedule"
+                                .formatted(missed.size() == 1 ? "role" : "roles", String.join(", ", missed), missed.size() == 1 ? "it" : "them")));
+    }
+
+    /** A cut link counts for the end that has lost more links. Otherwise one isolated node would count for all roles. */
+    private static Stream<NodeName> hit(NemesisEvent event) {
+        if (!(event.fault() instanceof Fault.Partition)) {
+            return event.affected().stream();
+        }
+        Grudge links = event.grudge();
+        return event.nodes().stream().filter(node -> {
+            List<NodeName> lost = lost(links, node);
+            return lost.stream().anyMatch(other -> lost(links, other).size() <= lost.size());
+        });
+    }
+
+    private static List<NodeName> lost(Grudge links, NodeName node) {
+        return links.names().stream()
+                .filter(other -> links.cuts(node, other) || links.cuts(other, node))
+                .toList();
+    }
+
+    /** Returns a remark such as {@code ; n4 n5 had no client…}; nothing if there is a client for each serving node. */
+    static String withoutClient(TestPlan plan) {
+        List<NodeName> serving = plan.roles().servingAmong(plan.members());
+        return plan.concurrency() >= serving.size()
+                ? ""
+                : "; %s had no client: that takes %s (%s)"
+                        .formatted(
+                                serving.stream().skip(plan.concurrency()).map(NodeName::value).collect(joining(" ")),
+                                Count.of(serving.size(), "client"),
+                                Advice.of(plan, "clients(…)", "--concurrency"));
+    }
+
+    private static Finding note(String name, String summary) {
+        return new Finding(name, Verdict.UNKNOWN, summary).notRequired();
+    }
+}
