@@ -1,7 +1,5 @@
 package io.ordeal.harness.events;
 
-import java.time.format.DateTimeParseException;
-import java.time.Instant;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -9,6 +7,8 @@ import io.ordeal.nemesis.cluster.NodeEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * @param seen rare states that a simulated cluster has seen, but its nodes do not log
  * @param began the time of day at which the run began; empty in simulation
  */
-public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unreadable, StateCounts seen, Optional<Instant> began) {
+public record ClusterEvents(
+        SortedMap<String, List<NodeEvent>> byNode, long unreadable, StateCounts seen, Optional<Instant> began) {
 
     /** Events of a cluster that logs none. */
     public static final ClusterEvents NONE = new ClusterEvents(new TreeMap<>(), 0);
@@ -71,7 +72,9 @@ public record ClusterEvents(SortedMap<String, List<NodeEvent>> byNode, long unre
     private static Optional<Instant> readTimeOfDay(Path nodes) throws IOException {
         Path file = nodes.resolve(BEGAN_AT);
         try {
-            return Files.exists(file) ? Optional.of(Instant.parse(new String(Files.readAllBytes(file), UTF_8).strip())) : Optional.empty();
+            return Files.exists(file)
+                    ? Optional.of(Instant.parse(new String(Files.readAllBytes(file), UTF_8).strip()))
+                    : Optional.empty();
         } catch (DateTimeParseException cutOff) {
             return Optional.empty(); // No verdict depends on it.
         }

@@ -1,10 +1,10 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

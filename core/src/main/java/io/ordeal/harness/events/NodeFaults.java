@@ -1,6 +1,5 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.harness.run.NemesisEvent;
@@ -8,6 +7,7 @@ import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -185,8 +185,7 @@ final class NodeFaults {
                 .map(evidence -> evidence.facts().get("after"))
                 .map(String::valueOf)
                 .orElse("");
-        boolean known = Stream.of(after.split(" ", -1))
-                .allMatch(this::isName);
+        boolean known = Stream.of(after.split(" ", -1)).allMatch(this::isName);
         if (known && (event.tookEffect() || change instanceof Fault.RestoreMembers)) {
             members.clear();
             Stream.of(after.split(" ", -1)).map(NodeName::new).forEach(members::add);
@@ -213,11 +212,12 @@ final class NodeFaults {
         return running.stream()
                 .map(node -> connectedTo(node, running))
                 .distinct()
-.filter(side -> quorum.isMet(side, members))
+                .filter(side -> quorum.isMet(side, members))
                 .filter(side -> side.stream()
                         .allMatch(node -> connectedTo(node, running).equals(side)))
                 .filter(side -> running.stream().noneMatch(node -> isFaulty(node) && reaches(node, side)))
-                .filter(side -> !quorum.isMet(running.stream().filter(node -> !side.contains(node)).toList(), members))
+                .filter(side -> !quorum.isMet(
+                        running.stream().filter(node -> !side.contains(node)).toList(), members))
                 .findFirst();
     }
 

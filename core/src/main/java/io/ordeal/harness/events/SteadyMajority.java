@@ -1,10 +1,10 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,7 +65,7 @@ public final class SteadyMajority {
      * @param least how long an interval is at least
      */
     public static List<MajoritySide> in(History history, Collection<NodeName> members, Roles roles, Duration least) {
-var quorum = new Quorum(roles);
+        var quorum = new Quorum(roles);
         List<State> states = states(history, members, roles);
         long end = history.events().isEmpty() ? 0 : history.events().getLast().time();
         var found = new ArrayList<MajoritySide>();

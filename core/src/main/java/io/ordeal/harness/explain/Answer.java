@@ -1,13 +1,12 @@
 package io.ordeal.harness.explain;
 
-import io.ordeal.harness.events.Quorum;
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.events.ClockHistory.Segment;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.events.LeadershipInterval;
 import io.ordeal.harness.events.ObservedStatus;
+import io.ordeal.harness.events.Quorum;
 import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.fault.ClockSkew;
@@ -15,6 +14,7 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,9 +62,11 @@ final class Answer {
     /** Begins a sentence with what is known about the node that answered, and claims no more. */
     static String origin(String question, Responder responder) {
         if (!responder.wasReached()) {
-            return "The answer%s came through the client of %s, which may have asked any node".formatted(question, responder.node());
+            return "The answer%s came through the client of %s, which may have asked any node"
+                    .formatted(question, responder.node());
         }
-        return "The answer%s came from %s%s".formatted(question, responder.isKnown() ? "" : "or through ", responder.node());
+        return "The answer%s came from %s%s"
+                .formatted(question, responder.isKnown() ? "" : "or through ", responder.node());
     }
 
     /** Whether the node could not reach a majority from begin to end. */

@@ -1,7 +1,5 @@
 package io.ordeal.harness.explain;
 
-import io.ordeal.nemesis.topology.Role;
-import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.events.ClockHistory;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.events.FaultWindow;
@@ -16,6 +14,8 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,8 @@ record Circumstances(
         List<FaultOnNode> onNodes,
         List<LeadershipInterval> leaders,
         ClockHistory clocks,
-        boolean nemesis, Roles roles) {
+        boolean nemesis,
+        Roles roles) {
 
     static Circumstances of(History history, ClusterEvents events, Roles roles) {
         List<FaultWindow> faults = FaultWindow.in(history.events());
@@ -50,7 +51,8 @@ record Circumstances(
                 FaultOnNode.in(faults, events, history),
                 events.leaderships(Long.MAX_VALUE),
                 ClockHistory.of(history),
-                tellsFaults(history), roles);
+                tellsFaults(history),
+                roles);
     }
 
     /** Returns whether there are entries of the nemesis, and all of them are understood. */
@@ -107,13 +109,13 @@ record Circumstances(
         var sentences = new ArrayList<String>();
         Optional<Scene> seen = Scene.of(history, operation, cited, since);
         if (seen.isEmpty()) {
-            history.responder(operation)
-                    .ifPresent(node -> sentences.add(Answer.origin(question, node) + "."));
+            history.responder(operation).ifPresent(node -> sentences.add(Answer.origin(question, node) + "."));
             return sentences;
         }
         Scene scene = seen.get();
         DataLoss loss = DataLoss.in(faults, scene.since(), scene.begin());
-        boolean isLost = loss.nodes().size() > events.byNode().size() / 2 || roles.all().stream().anyMatch(role -> isMostOf(role, loss.nodes()));
+        boolean isLost = loss.nodes().size() > events.byNode().size() / 2
+                || roles.all().stream().anyMatch(role -> isMostOf(role, loss.nodes()));
         if (isLost) {
             loss.text().ifPresent(sentences::add);
             sentences.addAll(loss.byAmbush().files());
@@ -133,7 +135,8 @@ record Circumstances(
     }
 
     private static boolean isMostOf(Role role, Set<String> nodes) {
-        return nodes.stream().map(NodeName::new).filter(role::has).count() > role.nodes().size() / 2;
+        return nodes.stream().map(NodeName::new).filter(role::has).count()
+                > role.nodes().size() / 2;
     }
 
     private static String to(Operation operation) {

@@ -31,12 +31,17 @@ final class CitedEvidence {
         last.stream()
                 .filter(operation -> operation.outcome() == Outcome.OK)
                 .flatMap(operation -> operation.completion().stream())
-                .forEach(end -> end.error().ifPresent(answer -> sentences.add("The answer in event %s was \"%s\".".formatted(end.index(), answer))));
+                .forEach(end -> end.error()
+                        .ifPresent(answer ->
+                                sentences.add("The answer in event %s was \"%s\".".formatted(end.index(), answer))));
         began.ifPresent(start -> sentences.add("In UTC, the run began at %s; %s."
-                .formatted(TIME.format(start), last.stream()
-                        .map(Operation::invocation)
-                        .map(event -> "event %s was at %s".formatted(event.index(), TIME.format(start.plusNanos(event.time()))))
-                        .collect(joining(", ")))));
+                .formatted(
+                        TIME.format(start),
+                        last.stream()
+                                .map(Operation::invocation)
+                                .map(event -> "event %s was at %s"
+                                        .formatted(event.index(), TIME.format(start.plusNanos(event.time()))))
+                                .collect(joining(", ")))));
         return sentences;
     }
 }

@@ -1,6 +1,5 @@
 package io.ordeal.harness.explain;
 
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -22,6 +21,7 @@ import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.txn.TransactionEvidence;
 import io.ordeal.nemesis.cluster.NodeEvent;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,10 +38,10 @@ public final class Explainer {
 
     /** @param events of the nodes; {@link ClusterEvents#NONE} if there are none */
     public Explainer(History history, ClusterEvents events) {
-this(history, events, Roles.NONE);
-}
+        this(history, events, Roles.NONE);
+    }
 
-public Explainer(History history, ClusterEvents events, Roles roles) {
+    public Explainer(History history, ClusterEvents events, Roles roles) {
         this.history = history;
         this.circumstances = Circumstances.of(history, events, roles);
     }
@@ -155,7 +155,8 @@ public Explainer(History history, ClusterEvents events, Roles roles) {
         var sentences = new ArrayList<>(proof.sentences());
         circumstances.finalValue(proof.cited()).ifPresent(sentences::add);
         sentences.addAll(circumstances.of(operation, question, proof.cited(), since));
-        sentences.addAll(CitedEvidence.sentences(proof.cited(), circumstances.events().began()));
+        sentences.addAll(
+                CitedEvidence.sentences(proof.cited(), circumstances.events().began()));
         long end = operation.completion().map(Event.Completion::time).orElse(Long.MAX_VALUE);
         EarlierDamage.sentence(circumstances.faults(), end).ifPresent(sentences::add);
         return new Explanation(sentences, proof.cited());

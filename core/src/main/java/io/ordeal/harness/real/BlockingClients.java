@@ -1,6 +1,5 @@
 package io.ordeal.harness.real;
 
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.ordeal.harness.client.CertainFailures;
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.End;
@@ -25,6 +24,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -228,7 +228,11 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
 
     /** Returns what a client threw first, which tells most about a test that never worked. */
     public Optional<Exception> firstFailure() {
-        return Optional.ofNullable(firstFailure.get()).or(() -> refusals.entrySet().stream().filter(refusal -> !returned.contains(refusal.getKey())).map(Map.Entry::getValue).findFirst());
+        return Optional.ofNullable(firstFailure.get())
+                .or(() -> refusals.entrySet().stream()
+                        .filter(refusal -> !returned.contains(refusal.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findFirst());
     }
 
     /** Closes the clients that no operation waits for. */
@@ -396,8 +400,8 @@ public final class BlockingClients<C> implements ClientFactory, AutoCloseable {
             Opened<C> open = Objects.requireNonNull(opened);
             try {
                 Result result = calls.perform(open.client(), op);
-hasWorked = true;
-returned.add(op.f());
+                hasWorked = true;
+                returned.add(op.f());
                 String server = open.server().value();
                 Responder responder = calls.answeredBy(open.client())
                         .filter(named -> !named.isBlank())
@@ -407,11 +411,11 @@ returned.add(op.f());
             } catch (InvalidPlanException mistake) {
                 throw mistake;
             } catch (Exception e) {
-if (calls.isRefusal(e)) {
-refusals.putIfAbsent(op.f(), e);
-} else {
-firstFailure.compareAndSet(null, e);
-}
+                if (calls.isRefusal(e)) {
+                    refusals.putIfAbsent(op.f(), e);
+                } else {
+                    firstFailure.compareAndSet(null, e);
+                }
                 return calls.reads(op) || (calls.isRefusal(e) && !CertainFailures.followsSilentRetry(e))
                         ? refused(op, "" + e)
                         : new End(Result.info(op.value(), "" + e), State.BROKEN, Optional.empty());

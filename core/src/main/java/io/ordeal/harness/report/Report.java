@@ -1,6 +1,5 @@
 package io.ordeal.harness.report;
 
-import io.ordeal.nemesis.topology.NodeName;
 import static io.ordeal.harness.report.Markup.head;
 import static io.ordeal.harness.report.Markup.row;
 import static io.ordeal.harness.report.Markup.text;
@@ -16,6 +15,7 @@ import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Stats;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.workload.Workload;
+import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -62,8 +62,7 @@ public final class Report {
     public static String html(TestPlan plan, List<String> leftOut, Instant date, RunResults results, Path folder) {
         var report = new Report(subject(plan), results, true);
         List<Workload> workloads = Workloads.parts(plan);
-        List<String> nodes = plan.members().stream().map(NodeName::value)
-                .toList();
+        List<String> nodes = plan.members().stream().map(NodeName::value).toList();
         return report.page(
                 new PageData(results, report.violations, true, workloads, nodes),
                 RunSection.commands(plan, results.verdict(), folder),

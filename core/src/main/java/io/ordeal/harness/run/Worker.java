@@ -1,6 +1,5 @@
 package io.ordeal.harness.run;
 
-import java.math.BigInteger;
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Client.State;
 import io.ordeal.harness.client.ClientFactory;
@@ -10,6 +9,7 @@ import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
 import io.ordeal.nemesis.topology.Roles;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,9 +27,9 @@ final class Worker {
     private final Cluster cluster;
     private final ClientFactory clients;
     private final Duration opTimeout;
-    
-/** A multiple of the numbers of threads and of serving nodes, so that the next process has the same thread and the same node. */
-private final long step;
+
+    /** A multiple of the numbers of threads and of serving nodes, so that the next process has the same thread and the same node. */
+    private final long step;
 
     private final Roles roles;
     private final Runnable available;
@@ -44,8 +44,10 @@ private final long step;
         this.clients = clients;
         this.opTimeout = plan.opTimeout();
         long threads = plan.concurrency();
-long serving = plan.roles().servingAmong(plan.members()).size();
-this.step = threads * serving / BigInteger.valueOf(threads).gcd(BigInteger.valueOf(serving)).longValue();
+        long serving = plan.roles().servingAmong(plan.members()).size();
+        this.step = threads
+                * serving
+                / BigInteger.valueOf(threads).gcd(BigInteger.valueOf(serving)).longValue();
         this.roles = plan.roles();
         this.process = thread;
         this.available = available;

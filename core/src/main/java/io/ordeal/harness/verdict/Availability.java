@@ -1,8 +1,5 @@
 package io.ordeal.harness.verdict;
 
-import java.util.Collection;
-import io.ordeal.nemesis.topology.Role;
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -20,7 +17,10 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -101,10 +101,10 @@ final class Availability {
     private final TestPlan plan;
     private final History history;
     private final List<NodeName> nodes;
- private final List<NodeName> serving;
+    private final List<NodeName> serving;
 
-/** Whether clients may have asked other nodes than their own. */
-private final boolean clientsChoose;
+    /** Whether clients may have asked other nodes than their own. */
+    private final boolean clientsChoose;
 
     private final Set<NodeName> firstMembers;
     private final ServiceLimits limits;
@@ -121,8 +121,11 @@ private final boolean clientsChoose;
         this.plan = plan;
         this.history = history;
         this.nodes = plan.members();
-this.serving = plan.roles().servingAmong(nodes);
-this.clientsChoose = history.operations().stream().flatMap(operation -> history.responder(operation).stream()).anyMatch(responder -> !responder.wasReached() || !responder.contacted().equals(responder.node()));
+        this.serving = plan.roles().servingAmong(nodes);
+        this.clientsChoose = history.operations().stream()
+                .flatMap(operation -> history.responder(operation).stream())
+                .anyMatch(responder ->
+                        !responder.wasReached() || !responder.contacted().equals(responder.node()));
         this.firstMembers = Set.copyOf(nodes);
         this.limits = ServiceLimits.of(plan);
         this.opTimeout = plan.opTimeout().toNanos();
@@ -146,15 +149,17 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
                 .filter(availability::isCertain)
                 .toList();
         List<MajoritySide> sides = certain.stream()
-                .filter(side -> side.until() - availability.begin(side) >= availability.limits.silence().toNanos())
+                .filter(side -> side.until() - availability.begin(side)
+                        >= availability.limits.silence().toNanos())
                 .toList();
         List<Unserved> found = sides.stream()
                 .flatMap(side -> availability.outages(side).stream())
                 .toList();
         List<Finding> outages = (found.isEmpty() ? availability.lasting(certain).stream() : found.stream())
                 .map(outage -> outage.doubt()
- .map(why -> new Finding(NAME, Verdict.UNKNOWN, outage.text() + "; but " + why).notRequired())
- .orElseGet(() -> overload.outage(NAME, outage.text(), outage.from(), outage.until(), lag).advising(outage.limit())))
+                        .map(why -> new Finding(NAME, Verdict.UNKNOWN, outage.text() + "; but " + why).notRequired())
+                        .orElseGet(() -> overload.outage(NAME, outage.text(), outage.from(), outage.until(), lag)
+                                .advising(outage.limit())))
                 .toList();
         if (!outages.isEmpty()) {
             return outages;
@@ -170,7 +175,8 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
                         String.format(
                                 Locale.ROOT,
                                 "clients were served while %s had no fault, %.1f s in all",
- availability.enough(), seconds)));
+                                availability.enough(),
+                                seconds)));
     }
 
     private String enough() {
@@ -178,8 +184,9 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
     }
 
     private Finding notJudged() {
-        String why = "there was no time of %s in which %s had no fault and nothing else changed; let faults and the run last longer"
-                .formatted(ServiceLimits.text(limits.silence()), enough());
+        String why =
+                "there was no time of %s in which %s had no fault and nothing else changed; let faults and the run last longer"
+                        .formatted(ServiceLimits.text(limits.silence()), enough());
         return new Finding(NAME, Verdict.UNKNOWN, NOT_JUDGED + why).notRequired();
     }
 
@@ -218,7 +225,8 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
     /** A node that has answered while it was stopped was started by something else than the nemesis. */
     private boolean isCertain(MajoritySide side) {
         return during(side).stream()
-                .noneMatch(operation -> history.responder(operation).filter(Responder::wasReached)
+                .noneMatch(operation -> history.responder(operation)
+                        .filter(Responder::wasReached)
                         .map(responder -> side.stopped().get(new NodeName(responder.node())))
                         .filter(stop -> operation.invocation().time() >= stop.from() && end(operation) < stop.until())
                         .isPresent());
@@ -260,7 +268,10 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
                 outage.add(tried(steady, operation), node.get(), operation.process() % plan.concurrency());
             }
         }
-        return isLasting(outage, sides) ? Optional.of(text(steady, "operations", outage, limits.exceededUnderChangingFaults(), Optional.empty())) : Optional.empty();
+        return isLasting(outage, sides)
+                ? Optional.of(
+                        text(steady, "operations", outage, limits.exceededUnderChangingFaults(), Optional.empty()))
+                : Optional.empty();
     }
 
     /** @param sides while another node could interfere, a majority may rightly wait for it, so that some of the time must be theirs */
@@ -313,7 +324,8 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
         if (reads != null || changes != null) {
             found.keySet().retainAll(List.of(READS, CHANGES));
         }
-        Optional<String> doubt = reads == null && changes == null ? lostNeighbours(side, found.values()) : Optional.empty();
+        Optional<String> doubt =
+                reads == null && changes == null ? lostNeighbours(side, found.values()) : Optional.empty();
         return found.entrySet().stream()
                 .map(entry -> text(side, entry.getKey().equals(CHANGES) ? CHANGES : READS, entry.getValue(), doubt))
                 .toList();
@@ -323,8 +335,10 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
     private Optional<String> lostNeighbours(MajoritySide side, Collection<Outage> outages) {
         Roles roles = plan.roles();
         var lost = new TreeSet<>(side.members());
-        lost.removeIf(node -> side.nodes().contains(node) || roles.isSpared(node) || outages.stream()
-                .anyMatch(outage -> roles.roleOf(outage.nodes.first()).equals(roles.roleOf(node))));
+        lost.removeIf(node -> side.nodes().contains(node)
+                || roles.isSpared(node)
+                || outages.stream()
+                        .anyMatch(outage -> roles.roleOf(outage.nodes.first()).equals(roles.roleOf(node))));
         return outages.size() <= lost.size()
                 ? Optional.of("other nodes served clients, and this one may depend on " + names(lost))
                 : Optional.empty();
@@ -333,11 +347,18 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
     /** Says how to correct the test if the store needs the nodes that had a fault. */
     private String needs(MajoritySide side) {
         String roles = plan.roles().all().stream()
-                .filter(role -> side.members().stream().anyMatch(node -> role.has(node) && !side.nodes().contains(node) && !plan.roles().isSpared(node)))
+                .filter(role -> side.members().stream()
+                        .anyMatch(node -> role.has(node)
+                                && !side.nodes().contains(node)
+                                && !plan.roles().isSpared(node)))
                 .map(Role::name)
                 .collect(joining(" or "));
-        return roles.isEmpty() ? "" : ". If the store needs more nodes of %s, %s"
-                .formatted(roles, Advice.of(plan, "call needs(role, n)", "set `needs:` for the role in the store file"));
+        return roles.isEmpty()
+                ? ""
+                : ". If the store needs more nodes of %s, %s"
+                        .formatted(
+                                roles,
+                                Advice.of(plan, "call needs(role, n)", "set `needs:` for the role in the store file"));
     }
 
     private Unserved text(MajoritySide side, String what, Outage outage, Optional<String> doubt) {
@@ -384,7 +405,9 @@ this.clientsChoose = history.operations().stream().flatMap(operation -> history.
     private Unserved text(MajoritySide side, String what, Outage outage, String limit, Optional<String> doubt) {
         String text = "%s failed from %s to %s (%s in a row%s), although %s had no fault%s since %s"
                 .formatted(
-                        outage.nodes.containsAll(plan.roles().servingAmong(List.copyOf(side.members()))) ? "all " + what : what + (clientsChoose ? " of the clients of " : " at ") + names(outage.nodes),
+                        outage.nodes.containsAll(plan.roles().servingAmong(List.copyOf(side.members())))
+                                ? "all " + what
+                                : what + (clientsChoose ? " of the clients of " : " at ") + names(outage.nodes),
                         OperationTime.seconds(outage.from),
                         OperationTime.seconds(outage.until),
                         outage.attempts,

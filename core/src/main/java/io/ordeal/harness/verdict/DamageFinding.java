@@ -140,9 +140,11 @@ public final class DamageFinding {
     private String extent() {
         if (!plan.roles().all().isEmpty()) {
             return plan.roles().all().stream()
-                    .filter(role -> 2 * nodes().stream().filter(role::has).count() >= role.nodes().size())
+                    .filter(role -> 2 * nodes().stream().filter(role::has).count()
+                            >= role.nodes().size())
                     .findFirst()
-                    .map(role -> " (no majority of %s is intact, so its nodes must notice their damage)".formatted(role.name()))
+                    .map(role -> " (no majority of %s is intact, so its nodes must notice their damage)"
+                            .formatted(role.name()))
                     .orElse("");
         }
         if (2 * nodes().size() < plan.nodes()) {

@@ -43,7 +43,9 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
 
     /** Adds a sentence to an invalid finding. Other findings already say what to change. */
     Finding advising(String advice) {
-        return verdict == Verdict.INVALID ? new Finding(checker, verdict, summary + ". " + advice, evidence, required) : this;
+        return verdict == Verdict.INVALID
+                ? new Finding(checker, verdict, summary + ". " + advice, evidence, required)
+                : this;
     }
 
     /** Returns the same finding, on which the verdict of the run does not depend. */
@@ -55,7 +57,8 @@ public record Finding(String checker, Verdict verdict, String summary, Optional<
 
     /** Whether it says that clients were not served, or were. */
     boolean isOutage() {
-        return (checker.equals(Availability.NAME) && !summary.startsWith(Availability.NOT_JUDGED)) || checker.equals(Recovery.NAME);
+        return (checker.equals(Availability.NAME) && !summary.startsWith(Availability.NOT_JUDGED))
+                || checker.equals(Recovery.NAME);
     }
 
     /** Whether it is about a node that ended by itself. */

@@ -42,7 +42,8 @@ final class Overload {
      * @param lag how long the harness itself was not scheduled
      */
     Finding outage(String checker, String what, long from, long until, Duration lag) {
-        Optional<String> excuse = killedFromOutside().or(() -> heldDown(until))
+        Optional<String> excuse = killedFromOutside()
+                .or(() -> heldDown(until))
                 .or(() -> starvation(from, until).filter(_ -> ended.isEmpty()))
                 .or(() -> lateness(lag))
                 .or(() -> ShortTimeout.between(plan, history, from, until).filter(_ -> ended.isEmpty()));
@@ -67,10 +68,12 @@ final class Overload {
     /** Ordeal starts no node during the recovery, although a supervisor would. */
     private Optional<String> heldDown(long until) {
         return ended.stream()
-                .filter(node -> node.restart() == EndedNode.Restart.RUNS && plan.roles().isSupervised(node.node()))
+                .filter(node ->
+                        node.restart() == EndedNode.Restart.RUNS && plan.roles().isSupervised(node.node()))
                 .findFirst()
                 .filter(_ -> until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE))
-                .map(node -> node.node() + " ended by itself, and Ordeal did not start it again as its supervisor would");
+                .map(node ->
+                        node.node() + " ended by itself, and Ordeal did not start it again as its supervisor would");
     }
 
     private Optional<String> killedFromOutside() {

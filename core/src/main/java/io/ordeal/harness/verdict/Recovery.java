@@ -174,7 +174,8 @@ final class Recovery {
                             .formatted(plan.recoveryLimit().toSeconds(), less));
         }
         String what = held.isEmpty() ? late() : late() + "; " + text(held);
-        return overload.outage(NAME, what, healed, healed + plan.recoveryLimit().toNanos(), lag).advising("That is the limit of recovery; " + ServiceLimits.raiseRecovery(plan));
+        return overload.outage(NAME, what, healed, healed + plan.recoveryLimit().toNanos(), lag)
+                .advising("That is the limit of recovery; " + ServiceLimits.raiseRecovery(plan));
     }
 
     /** Returns whether the time ran out only because there are many requests: no client has waited for one for half of the limit. */
@@ -256,7 +257,11 @@ final class Recovery {
         boolean membersChange = plan.schedule().heals().contains(new Fault.RestoreMembers());
         var clients = new TreeMap<String, TreeSet<Long>>();
         unanswered.values().stream().flatMap(open -> open.values().stream()).forEach(operation -> {
-            String node = membersChange ? "" : " of " + ClientRouting.node(operation.process(), plan.roles().servingAmong(plan.members()));
+            String node = membersChange
+                    ? ""
+                    : " of "
+                            + ClientRouting.node(
+                                    operation.process(), plan.roles().servingAmong(plan.members()));
             clients.computeIfAbsent(node, _ -> new TreeSet<>()).add(operation.process() % plan.concurrency());
         });
         return clients.entrySet().stream()

@@ -1,7 +1,5 @@
 package io.ordeal.harness.verdict;
 
-import java.util.function.Predicate;
-import io.ordeal.histories.op.Responder;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
@@ -9,6 +7,7 @@ import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.NodeEffect;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /** Judges a node whose process had ended by itself when the run was over. */
 final class RestartFinding {
@@ -154,7 +154,8 @@ final class RestartFinding {
         OptionalLong own = lastAnswer();
         OptionalLong last = own.isPresent() ? own : lastAnswer(_ -> true);
         return last.isPresent() && last.getAsLong() > since
-                ? (own.isPresent() ? " after its last answer at " : "; its clients had their last answer at ") + OperationTime.seconds(last.getAsLong())
+                ? (own.isPresent() ? " after its last answer at " : "; its clients had their last answer at ")
+                        + OperationTime.seconds(last.getAsLong())
                 : "";
     }
 

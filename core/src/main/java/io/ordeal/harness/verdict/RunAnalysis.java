@@ -80,7 +80,8 @@ public final class RunAnalysis {
         findings.addAll(RestartFinding.findings(plan, history));
         var coverage = new FaultCoverage(history, phases);
         String remarks = inRecovery(phases)
-                + coverage.figures() + UntestedParts.withoutClient(plan)
+                + coverage.figures()
+                + UntestedParts.withoutClient(plan)
                 + overload.starvation()
                         .map(why -> "; " + why)
                         .orElseGet(() -> missedRate(plan, phases.main(), stats.getLast()));
@@ -100,6 +101,7 @@ public final class RunAnalysis {
                 overload,
                 damage,
                 stats.getLast().ok() > 0));
+        MemberFinding.adjust(findings, history);
         findings.addAll(inside.findings(windows));
         if (phases.failedFast()) {
             if (inside.violations().isEmpty()) {
@@ -107,7 +109,8 @@ public final class RunAnalysis {
             }
             findings.removeIf(finding -> finding.verdict() == Verdict.VACUOUS);
         }
-        return withUntested(plan, new RunResults(history, inside.nodeEvents(), findings, recovery.served(), plan.roles()));
+        return withUntested(
+                plan, new RunResults(history, inside.nodeEvents(), findings, recovery.served(), plan.roles()));
     }
 
     private static RunResults withUntested(TestPlan plan, RunResults judged) {

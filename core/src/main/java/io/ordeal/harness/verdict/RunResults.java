@@ -1,6 +1,5 @@
 package io.ordeal.harness.verdict;
 
-import io.ordeal.nemesis.topology.Roles;
 import io.ordeal.harness.events.ClusterActivity;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.events.FaultWindow;
@@ -12,6 +11,7 @@ import io.ordeal.harness.run.CrashPointCoverage;
 import io.ordeal.histories.check.Counterexample;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class RunResults {
     private final RunPhases phases;
     private final List<Finding> findings;
     private final Optional<Duration> recovery;
-private final Roles roles;
+    private final Roles roles;
     private @Nullable List<Explanation> explanations;
 
     /**
@@ -35,11 +35,16 @@ private final Roles roles;
      * @param recovery time from the healing of the faults until every client had been served; empty if that never happened
      */
     public RunResults(History history, ClusterEvents nodeEvents, List<Finding> findings, Optional<Duration> recovery) {
-this(history, nodeEvents, findings, recovery, Roles.NONE);
-}
+        this(history, nodeEvents, findings, recovery, Roles.NONE);
+    }
 
-RunResults(History history, ClusterEvents nodeEvents, List<Finding> findings, Optional<Duration> recovery, Roles roles) {
-this.roles = roles;
+    RunResults(
+            History history,
+            ClusterEvents nodeEvents,
+            List<Finding> findings,
+            Optional<Duration> recovery,
+            Roles roles) {
+        this.roles = roles;
         this.history = history;
         this.nodeEvents = nodeEvents;
         this.phases = RunPhases.of(history);
@@ -53,7 +58,8 @@ this.roles = roles;
                 history,
                 nodeEvents,
                 Stream.concat(findings.stream(), Stream.of(other)).toList(),
-recovery, roles);
+                recovery,
+                roles);
     }
 
     public History history() {

@@ -36,7 +36,10 @@ record ServiceLimits(TestPlan plan, Duration election, Duration reunion, Duratio
             // Several times what a correct server takes there, where no machine is slow.
             long percent = Math.max(100, limit.multipliedBy(100).dividedBy(USUAL));
             return new ServiceLimits(
-                    plan, Duration.ofMillis(18 * percent), Duration.ofMillis(30 * percent), Duration.ofMillis(15 * percent));
+                    plan,
+                    Duration.ofMillis(18 * percent),
+                    Duration.ofMillis(30 * percent),
+                    Duration.ofMillis(15 * percent));
         }
         Duration election = TestPlan.isBundled(plan.system()) ? ELECTION : UNKNOWN_ELECTION;
         Duration least = limit.compareTo(election) < 0 ? limit : election;
@@ -69,7 +72,11 @@ record ServiceLimits(TestPlan plan, Duration election, Duration reunion, Duratio
         return "The limit for a failover is %s; to allow more, %s"
                 .formatted(
                         text(outage < elected ? election.plus(silence) : silence),
-                        Advice.of(plan, "call failover(Duration)", "set `failover:` in the store file, or use --failover", "use --failover"));
+                        Advice.of(
+                                plan,
+                                "call failover(Duration)",
+                                "set `failover:` in the store file, or use --failover",
+                                "use --failover"));
     }
 
     /** Names the limit of {@link #lasting}, and how to change it. */

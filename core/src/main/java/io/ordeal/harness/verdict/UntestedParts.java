@@ -62,12 +62,14 @@ public final class UntestedParts {
 
     private static boolean asksForLeader(Fault fault) {
         return (fault instanceof Fault.OnNodes aimed && aimed.target().equals(Target.Selector.LEADER))
-                || (fault instanceof Fault.Partition(PartitionShape shape) && shape.name().contains("LEADER"));
+                || (fault instanceof Fault.Partition(PartitionShape shape)
+                        && shape.name().contains("LEADER"));
     }
 
     /** Roles that the test has spared are left out. */
     private static Optional<Finding> roles(TestPlan plan, List<NemesisEvent> faults) {
-        List<NodeName> hit = faults.stream().flatMap(UntestedParts::hit).distinct().toList();
+        List<NodeName> hit =
+                faults.stream().flatMap(UntestedParts::hit).distinct().toList();
         List<String> missed = plan.roles().all().stream()
                 .filter(role -> !plan.roles().spared().containsAll(role.nodes()))
                 .filter(role -> hit.stream().noneMatch(role::has))
@@ -78,7 +80,10 @@ public final class UntestedParts {
                 : Optional.of(note(
                         ROLES,
                         "no fault took effect on the %s %s; let the run last longer, or name %s in a schedule"
-                                .formatted(missed.size() == 1 ? "role" : "roles", String.join(", ", missed), missed.size() == 1 ? "it" : "them")));
+                                .formatted(
+                                        missed.size() == 1 ? "role" : "roles",
+                                        String.join(", ", missed),
+                                        missed.size() == 1 ? "it" : "them")));
     }
 
     /** A cut link counts for the end that has lost more links. Otherwise one isolated node would count for all roles. */
@@ -106,7 +111,10 @@ public final class UntestedParts {
                 ? ""
                 : "; %s had no client: that takes %s (%s)"
                         .formatted(
-                                serving.stream().skip(plan.concurrency()).map(NodeName::value).collect(joining(" ")),
+                                serving.stream()
+                                        .skip(plan.concurrency())
+                                        .map(NodeName::value)
+                                        .collect(joining(" ")),
                                 Count.of(serving.size(), "client"),
                                 Advice.of(plan, "clients(…)", "--concurrency"));
     }

@@ -1,12 +1,12 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.ordeal.harness.cli.console;
 
-import io.ordeal.harness.verdict.UntestedParts;
 import io.ordeal.harness.explain.Explanation;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
@@ -10,6 +9,7 @@ import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.KillFinding;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Stats;
+import io.ordeal.harness.verdict.UntestedParts;
 import io.ordeal.harness.verdict.Verdict;
 import java.io.PrintWriter;
 import java.util.List;
