@@ -1,13 +1,18 @@
 package io.ordeal.harness.cluster;
 
+import static java.util.stream.Collectors.joining;
+
 import io.ordeal.harness.plan.AmbushPackages;
 import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.harness.plan.LongFault;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import io.ordeal.nemesis.schedule.ScheduledFault;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +37,52 @@ public final class SupportedFaults {
      */
     public static List<FaultPackage> of(TestPlan plan, String names, Consumer<String> leftOut) {
         TestedSystem system = Clusters.system(plan);
-        return supported(named(plan, names), isAll(names), system.refusals(plan), leftOut);
+        List<FaultPackage> packages = supported(named(plan, names), isAll(names), system.refusals(plan), leftOut);
+        LongFault.tooShort(plan).filter(_ -> !packages.isEmpty()).ifPresent(leftOut);
+        return packages;
+    }
+
+    /**
+     * Returns roles without the nodes that a started cluster lacks. Those were jobs, which have ended with exit code 0.
+     *
+     * @param told gets a line if there are such nodes
+     */
+    public static Roles fitted(Roles planned, List<NodeName> nodes, Consumer<String> told) {
+        List<NodeName> jobs =
+                planned.nodes().stream().filter(node -> !nodes.contains(node)).toList();
+        if (jobs.isEmpty()) {
+            return planned;
+        }
+        told.accept("%s ended with exit code 0 during the start, and %s no part in the run"
+                .formatted(
+                        jobs.stream().map(NodeName::value).collect(joining(", ")),
+                        jobs.size() == 1 ? "takes" : "take"));
+        return planned.without(jobs);
+    }
+
+    /**
+     * Returns a plan without the nodes that a started cluster lacks. A schedule that was drawn is drawn again.
+     *
+     * @throws InvalidPlanException if a given schedule names such a node
+     */
+    public static TestPlan fitted(TestPlan plan, boolean drawn, List<NodeName> nodes, Consumer<String> told) {
+        var lines = new ArrayList<String>();
+        Roles roles = fitted(plan.roles(), nodes, lines::add);
+        if (lines.isEmpty()) {
+            return plan;
+        }
+        TestPlan.Builder fewer = plan.toBuilder().roles(roles);
+        if (drawn) {
+            fewer = plan.swarmFaults() ? fewer.swarmFaults(packages(plan)) : fewer.faults(packages(plan));
+        }
+        TestPlan fitted = fewer.build();
+        try {
+            TestPlan _ = fitted.with(fitted.schedule());
+        } catch (InvalidPlanException e) {
+            throw new InvalidPlanException(lines.getFirst() + ": " + e.getMessage());
+        }
+        told.accept(lines.getFirst());
+        return fitted;
     }
 
     /**
@@ -130,6 +180,28 @@ public final class SupportedFaults {
                 .toList();
     }
 
+    /** Names the faults of a package that are not among the possible ones, without their targets. */
+    private static String lacking(FaultPackage all, List<FaultPackage.WeightedFault> possible) {
+        if (possible.isEmpty()) {
+            return "all faults";
+        }
+        return all.faults().stream()
+                .filter(fault -> !possible.contains(fault))
+                .map(fault -> kind(fault.fault())
+                        + fault.trigger().map(other -> " with " + kind(other)).orElse(""))
+                .distinct()
+                .collect(joining(", ", "the faults ", ""));
+    }
+
+    /** Returns the words of a fault that say what it does, such as {@code flip log} or {@code loss}. */
+    private static String kind(Fault fault) {
+        List<String> words = List.of(fault.text().split(" ", -1));
+        if (!(fault instanceof Fault.OnNodes) || words.size() < 3) {
+            return fault instanceof Fault.OnNodes ? words.getFirst() : fault.text();
+        }
+        return words.stream().skip(2).takeWhile(word -> word.matches("[a-z]+")).collect(joining(" "));
+    }
+
     /** Ambushes at crash points replace those that follow event logs, where the nodes write none. */
     private static FaultPackage withoutEventLog(FaultPackage named, Function<Fault, Optional<String>> refusal) {
         return named.equals(FaultPackages.AMBUSH)
@@ -168,8 +240,7 @@ public final class SupportedFaults {
             // A store with a single version has no upgrades, which needs no mention.
             reason.filter(_ -> !(all && each.name().equals(FaultPackages.UPGRADE.name())))
                     .ifPresent(why -> reasons.computeIfAbsent(
-                                    "%s faults are left out, since %s"
-                                            .formatted(possible.isEmpty() ? "all" : "some", why),
+                                    "%s are left out, since %s".formatted(lacking(each, possible), why),
                                     _ -> new ArrayList<>())
                             .add(each.name()));
             if (!possible.isEmpty()) {

@@ -106,6 +106,9 @@ public final class PlanJson {
         plan.putIfAbsent("powerFailures", plan.booleanNode(false));
         plan.putIfAbsent("strictNames", plan.booleanNode(false));
         plan.putIfAbsent("roles", JSON.valueToTree(Roles.NONE));
+        if (plan.get("roles") instanceof ObjectNode roles) {
+            roles.putIfAbsent("changingRole", plan.textNode(""));
+        }
         plan.putIfAbsent("failover", JSON.valueToTree(Duration.ZERO));
         plan.putIfAbsent("compose", plan.textNode(""));
         try {

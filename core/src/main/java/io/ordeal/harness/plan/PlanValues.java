@@ -7,6 +7,7 @@ import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ abstract class PlanValues {
     boolean swarmFaults;
     double density = 1;
     Schedule schedule = Schedule.NONE;
-    Duration timeLimit = Duration.ofSeconds(TestPlan.DEFAULT_TIME_LIMIT_SECONDS);
+    Optional<Duration> timeLimit = Optional.empty();
     double rate = TestPlan.DEFAULT_RATE;
     int concurrency = TestPlan.DEFAULT_CONCURRENCY;
     Duration opTimeout = Duration.ofSeconds(TestPlan.DEFAULT_OP_TIMEOUT_SECONDS);
@@ -64,7 +65,7 @@ abstract class PlanValues {
         swarmFaults = plan.swarmFaults();
         density = plan.density();
         schedule = plan.schedule();
-        timeLimit = plan.timeLimit();
+        timeLimit = Optional.of(plan.timeLimit());
         rate = plan.rate();
         concurrency = plan.concurrency();
         opTimeout = plan.opTimeout();
@@ -81,6 +82,17 @@ abstract class PlanValues {
 
     /** Returns the plan. Draws its schedule, unless one is given. */
     final TestPlan plan() {
+        return with(faults.isPresent() ? schedule : PlannedFaults.draw(with(Schedule.NONE), packages));
+    }
+
+    /** A store may need a failover to recover, so the limit is at least that long, and twice as long by default. */
+    private Duration recovery() {
+        Duration usual = cluster == ClusterKind.SIM ? SIMULATED_RECOVERY_LIMIT : RECOVERY_LIMIT;
+        Duration limit = recoveryLimit.orElse(Collections.max(List.of(usual, failover.multipliedBy(2))));
+        return failover.isPositive() ? Collections.max(List.of(limit, failover)) : limit;
+    }
+
+    private TestPlan with(Schedule complete) {
         return new TestPlan(
                 version,
                 commit,
@@ -96,12 +108,12 @@ abstract class PlanValues {
                 faults.orElseGet(() -> packages.stream().map(FaultPackage::name).toList()),
                 swarmFaults,
                 density,
-                faults.isPresent() ? schedule : PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed),
-                timeLimit,
+                complete,
+                timeLimit.orElseGet(() -> LongFault.defaultRun(failover)),
                 rate,
                 concurrency,
                 opTimeout,
-                recoveryLimit.orElse(cluster == ClusterKind.SIM ? SIMULATED_RECOVERY_LIMIT : RECOVERY_LIMIT),
+                recovery(),
                 availability,
                 failFast,
                 seed,

@@ -232,7 +232,7 @@ public record TestPlan(
 
     /** Returns whether the schedule is the one that these fault packages give with the density and the seed of this plan. */
     public boolean isDrawnFrom(List<FaultPackage> packages) {
-        return schedule.equals(PlannedFaults.draw(cluster, system, packages, timeLimit, density, seed));
+        return schedule.equals(PlannedFaults.draw(this, packages));
     }
 
     /** Returns whether Ordeal brings this system with it, and knows how long it takes to elect a leader. */
@@ -372,8 +372,9 @@ public record TestPlan(
             return this;
         }
 
+        /** Default: 60 s, or as much more as {@link #failover} needs. */
         public Builder timeLimit(Duration limit) {
-            timeLimit = limit;
+            timeLimit = Optional.of(limit);
             return this;
         }
 

@@ -57,6 +57,7 @@ final class AmbushDriver {
     /** What the nemesis does for an ambush. */
     interface Faults {
 
+        /** Returns the nodes that may be attacked. */
         List<NodeName> nodes();
 
         /** Records the beginning of a kill. Returns what records its end. */
@@ -304,6 +305,9 @@ final class AmbushDriver {
 
     /** Learns what some nodes have done, and passes on the states of those that answer. */
     private void look(List<NodeName> nodes, Consumer<SortedMap<NodeName, Activity>> then) {
+        if (nodes.isEmpty()) {
+            timeline.execute(() -> then.accept(new TreeMap<>()));
+        }
         var pending = new ArrayList<>(nodes);
         var states = new TreeMap<NodeName, Activity>();
         for (NodeName node : nodes) {

@@ -74,7 +74,7 @@ public record FaultTargets(SortedSet<NodeName> nodes, Grudge grudge, String text
         return Grudge.between(components).equals(grudge)
                 ? components.stream().map(FaultTargets::names).collect(joining(" | "))
                 : grudge.ignored().entrySet().stream()
-                        .map(entry -> entry.getKey() + IGNORES + names(entry.getValue()))
+                        .map(entry -> name(entry.getKey()) + IGNORES + names(entry.getValue()))
                         .collect(joining(", "));
     }
 
@@ -87,7 +87,7 @@ public record FaultTargets(SortedSet<NodeName> nodes, Grudge grudge, String text
         var ignored = new TreeMap<NodeName, SortedSet<NodeName>>();
         for (String entry : targets.split(", ", -1)) {
             String[] sides = entry.split(IGNORES, 2);
-            ignored.put(new NodeName(sides[0]), readNodes(sides.length > 1 ? sides[1] : ""));
+            ignored.put(readNode(sides[0]), readNodes(sides.length > 1 ? sides[1] : ""));
         }
         return new Grudge(ignored);
     }
@@ -95,7 +95,7 @@ public record FaultTargets(SortedSet<NodeName> nodes, Grudge grudge, String text
     private static SortedSet<NodeName> readNodes(String targets) {
         return Stream.of(targets.strip().split("\\s+", -1))
                 .filter(name -> !name.isEmpty() && !targets.equals(NONE) && !targets.equals(EARLIER_NONE))
-                .map(NodeName::new)
+                .map(FaultTargets::readNode)
                 .collect(toCollection(TreeSet::new));
     }
 
@@ -104,6 +104,15 @@ public record FaultTargets(SortedSet<NodeName> nodes, Grudge grudge, String text
     }
 
     private static String names(Collection<NodeName> nodes) {
-        return nodes.isEmpty() ? NONE : nodes.stream().map(NodeName::value).collect(joining(" "));
+        return nodes.isEmpty() ? NONE : nodes.stream().map(FaultTargets::name).collect(joining(" "));
+    }
+
+    /** A name that is also one of the words here is in double quotes. */
+    private static String name(NodeName node) {
+        return List.of(IGNORES.strip(), "no", EARLIER_NONE).contains(node.value()) ? "\"" + node + "\"" : node.value();
+    }
+
+    private static NodeName readNode(String name) {
+        return new NodeName(name.replaceFirst("^\"(.+)\"$", "$1"));
     }
 }

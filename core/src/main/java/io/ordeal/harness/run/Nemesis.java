@@ -3,6 +3,7 @@ package io.ordeal.harness.run;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
 import io.ordeal.nemesis.fault.DamagedMinority;
@@ -19,10 +20,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,7 +35,7 @@ import java.util.function.UnaryOperator;
  */
 final class Nemesis {
 
-    /** Limit for observing the cluster, and for injecting a fault; for a change of versions, that for each node. */
+    /** Limit for observing the cluster, and for injecting a fault; for a change of versions, that for each node, and for a change of members in containers, twice that. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The fault package of membership changes. */
@@ -57,19 +60,31 @@ final class Nemesis {
     private final SchedulingLag lag;
     private final Ambushes ambushes;
     private final DamagedMinority damaged;
+    private final Supervisor supervisor;
+    private final TestPlan plan;
+
+    private SortedSet<NodeName> withoutDisk = new TreeSet<>();
+    private boolean hasSeenLeader;
     private boolean healing;
     private boolean retrying;
     private int starting;
     private Runnable started = () -> {};
 
     /** @param lag measures how long the harness itself is not scheduled */
-    Nemesis(Cluster cluster, Recorder recorder, SchedulingLag lag, SplittableRandom random, long seed) {
+    Nemesis(TestPlan plan, Cluster cluster, Recorder recorder, SchedulingLag lag, SplittableRandom random) {
+        this.plan = plan;
         this.cluster = cluster;
         this.recorder = recorder;
         this.lag = lag;
         this.damaged = RemembersDamage.of(cluster);
         this.random = random;
-        this.ambushes = new Ambushes(cluster, new AmbushFaults(), seed);
+        this.ambushes = new Ambushes(cluster, new AmbushFaults(), plan.seed());
+        this.supervisor = new Supervisor(cluster, plan.roles(), recorder);
+    }
+
+    /** Returns what watches the nodes that end by themselves. */
+    Supervisor supervisor() {
+        return supervisor;
     }
 
     /**
@@ -78,6 +93,11 @@ final class Nemesis {
      * @param then runs when all faults have been injected
      */
     void follow(Schedule schedule, Runnable then) {
+        follow(schedule, Optional.empty(), then);
+    }
+
+    /** @param remark for each fault of the schedule that is no heal */
+    void follow(Schedule schedule, Optional<String> remark, Runnable then) {
         drop();
         retrying |= healing;
         healing = false;
@@ -85,7 +105,7 @@ final class Nemesis {
         schedule.faults().stream()
                 .collect(groupingBy(timed -> sequence(timed.fault()), TreeMap::new, toCollection(ArrayDeque::new)))
                 .values()
-                .forEach(faults -> active.add(new PackageFaults(faults, then)));
+                .forEach(faults -> active.add(new PackageFaults(faults, remark, then)));
         Duration now = Duration.ofNanos(recorder.now());
         List.copyOf(active).forEach(faults -> faults.next(now));
     }
@@ -127,9 +147,11 @@ final class Nemesis {
     private final class PackageFaults {
 
         private final Deque<ScheduledFault> rest;
+        private final Optional<String> remark;
         private final Runnable afterAll;
 
-        PackageFaults(Deque<ScheduledFault> rest, Runnable afterAll) {
+        PackageFaults(Deque<ScheduledFault> rest, Optional<String> remark, Runnable afterAll) {
+            this.remark = remark;
             this.rest = rest;
             this.afterAll = afterAll;
         }
@@ -153,7 +175,14 @@ final class Nemesis {
             Duration late = due.minus(timed.at());
             at(
                     due.minus(cluster.preparation(timed.fault())),
-                    new Task(timed.fault(), end(timed).plus(late), () -> next(timed.at())));
+                    new Task(timed.fault(), end(timed).plus(late), () -> remark(timed), () -> next(timed.at())));
+        }
+
+        /** Nothing is late in a simulation but by the schedule's own rules. */
+        private Optional<String> remark(ScheduledFault timed) {
+            Optional<String> late = Lateness.of(timed.at(), Duration.ofNanos(recorder.now()))
+                    .filter(_ -> plan.cluster() == TestPlan.ClusterKind.DOCKER);
+            return Lateness.both(remark.filter(_ -> !timed.fault().isHeal()), late);
         }
 
         /** Returns when a fault is healed, or, if it needs no healing, when the next fault is due. */
@@ -174,15 +203,26 @@ final class Nemesis {
      * A fault to inject.
      *
      * @param end time after which the fault is not retried
+     * @param remark is asked for when the injection begins
      * @param then runs when it has been injected
      */
-    private record Task(Fault fault, Duration end, Runnable then) {}
+    private record Task(Fault fault, Duration end, Supplier<Optional<String>> remark, Runnable then) {
+
+        /** A heal outside the schedule. */
+        Task(Fault heal, Optional<String> remark) {
+            this(heal, Duration.ZERO, () -> remark, () -> {});
+        }
+    }
 
     private void at(Duration time, Task task) {
         Duration delay = time.minusNanos(recorder.now());
         Duration wait = delay.isNegative() ? Duration.ZERO : delay;
-        scheduled.add(cluster.timeline()
-                .schedule(wait, () -> queue(task.fault()).add(() -> inject(task))));
+        scheduled.add(cluster.timeline().schedule(wait, () -> {
+            queue(task.fault()).add(() -> inject(task));
+            if (task.fault().isHeal()) {
+                startExited();
+            }
+        }));
     }
 
     /**
@@ -197,13 +237,33 @@ final class Nemesis {
     void healAllButMembers(List<Fault> heals, Runnable then) {
         healing = true;
         drop();
-        heal(common, heals, then);
+        heal(
+                common,
+                heals,
+                () -> supervisor.look(() -> {
+                    if (startExited()) {
+                        heal(common, List.of(), then);
+                    } else {
+                        then.run();
+                    }
+                }));
+    }
+
+    /** Starts the supervised nodes that have ended by themselves. Returns whether there are any. */
+    boolean startExited() {
+        boolean isNeeded = supervisor.start().isPresent();
+        if (isNeeded) {
+            common.add(() -> supervisor
+                    .start()
+                    .ifPresentOrElse(start -> inject(new Task(start, Optional.of(Supervisor.REMARK))), common::next));
+        }
+        return isNeeded;
     }
 
     private void heal(SequentialQueue queue, List<Fault> heals, Runnable then) {
         heals.stream()
                 .filter(heal -> queue(heal).equals(queue))
-                .forEach(heal -> queue.add(() -> inject(new Task(heal, Duration.ZERO, () -> {}))));
+                .forEach(heal -> queue.add(() -> inject(new Task(heal, Optional.empty()))));
         queue.add(() -> afterStarts(() -> {
             then.run();
             queue.next();
@@ -234,8 +294,22 @@ final class Nemesis {
     }
 
     private void inject(Task task) {
+        observe(view -> inject(task, view));
+    }
+
+    /** Observes the cluster, and adds its roles. */
+    void observe(Consumer<ClusterView> then) {
         var unknown = new ClusterView(cluster.nodes(), List.of(), new TreeSet<>(), new TreeSet<>());
-        cluster.observe(within(TIMEOUT, unknown, view -> inject(task, view)));
+        cluster.observe(within(TIMEOUT, unknown.withoutDisk(withoutDisk), view -> {
+            withoutDisk = view.withoutDisk();
+            hasSeenLeader |= !view.leaders().isEmpty();
+            then.accept(view.withRoles(plan.roles()));
+        }));
+    }
+
+    /** Returns whether any node has been seen to lead. If none has, the test may have no way to ask. */
+    boolean hasSeenLeader() {
+        return hasSeenLeader;
     }
 
     /** A fault without a target, for example because all nodes are down already, is retried until it is due to be healed. */
@@ -247,11 +321,13 @@ final class Nemesis {
             return;
         }
         var targets = FaultTargets.of(resolution.fault(), cluster.nodes());
-        var begun = new NemesisEvent(fault, targets, resolution.remark(), Optional.empty());
+        var begun = new NemesisEvent(
+                fault, targets, Lateness.both(resolution.remark(), task.remark().get()), Optional.empty());
         record(begun);
         Duration limit = fault instanceof Fault.OfVersions
                 ? TIMEOUT.multipliedBy(cluster.nodes().size())
-                : TIMEOUT;
+                : TIMEOUT.multipliedBy(
+                        fault instanceof Fault.OfMembers && plan.cluster() == TestPlan.ClusterKind.DOCKER ? 2 : 1);
         var timedOut = FaultEvidence.failure("not finished within " + limit.toSeconds() + " s");
         Runnable release = release(fault);
         UnaryOperator<FaultEvidence> judgement = judgement(fault);
@@ -344,7 +420,9 @@ final class Nemesis {
 
         @Override
         public List<NodeName> nodes() {
-            return cluster.nodes();
+            return cluster.nodes().stream()
+                    .filter(node -> !plan.roles().isSpared(node) && !withoutDisk.contains(node))
+                    .toList();
         }
 
         @Override
@@ -381,6 +459,7 @@ final class Nemesis {
     }
 
     private void record(NemesisEvent event) {
+        supervisor.add(event);
         recorder.recordNemesis(NemesisEvent.kind(event.fault()), event.value(clocks.after(event)));
     }
 

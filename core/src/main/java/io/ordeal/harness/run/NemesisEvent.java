@@ -199,7 +199,8 @@ public record NemesisEvent(
         for (Map.Entry<String, Object> node : facts(value.get(NODES)).entrySet()) {
             SortedMap<String, Object> facts = facts(node.getValue());
             boolean isAffected = Boolean.TRUE.equals(facts.remove(EFFECT));
-            String text = String.valueOf(evidence.facts().getOrDefault(node.getKey(), ""));
+            String text = String.valueOf(
+                    evidence.facts().getOrDefault(FaultEvidence.factName(new NodeName(node.getKey())), ""));
             evidence = evidence.with(new NodeEffect(new NodeName(node.getKey()), isAffected, text, facts));
         }
         return evidence;

@@ -8,6 +8,7 @@ import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.Stagger;
 import io.ordeal.harness.generate.TimeLimit;
 import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.harness.plan.LongFault;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.checker.Alert;
@@ -21,6 +22,7 @@ import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -61,7 +63,7 @@ public final class TestRun {
     public static final String LAG = "lag";
 
     /** The {@code f} of all entries of the nemesis that are no faults. */
-    public static final List<String> NOTES = List.of(PHASE, LAG, EndedNode.F, PressureSample.F);
+    public static final List<String> NOTES = List.of(PHASE, LAG, EndedNode.F, ExitedNode.F, PressureSample.F);
 
     private static final int MAX_FAULT_RETRIES = 3;
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -78,6 +80,7 @@ public final class TestRun {
     private final Recorder recorder;
     private final Interpreter interpreter;
     private final Nemesis nemesis;
+    private final HealthWait health;
     private final RunListener listener;
     private final SchedulingLag lag;
     private final SuccessCount successes = new SuccessCount();
@@ -105,7 +108,8 @@ public final class TestRun {
         this.recorder = new Recorder(cluster.timeline(), this::record);
         var random = new SplittableRandom(plan.seed());
         this.interpreter = new Interpreter(plan, cluster, clients, recorder, random.split());
-        this.nemesis = new Nemesis(cluster, recorder, lag, random.split(), plan.seed());
+        this.nemesis = new Nemesis(plan, cluster, recorder, lag, random.split());
+        this.health = new HealthWait(plan, cluster.timeline(), recorder, nemesis, () -> cutShort);
     }
 
     /**
@@ -150,6 +154,7 @@ public final class TestRun {
         boolean membersChange = plan.schedule().heals().contains(new Fault.RestoreMembers());
         return fault.namedNodes().stream()
                 .filter(name -> !membersChange && !cluster.nodes().contains(name))
+                .filter(name -> plan.roles().named(name.value()).isEmpty())
                 .findFirst()
                 .map(name -> "there is no node " + name + " among " + cluster.nodes());
     }
@@ -161,9 +166,13 @@ public final class TestRun {
                     .ifPresent(monitor ->
                             new PressureWatch(monitor, cluster.timeline(), recorder, () -> finished).begin());
         }
-        nemesis.follow(plan.schedule(), () -> {});
+        nemesis.supervisor().begin();
+        Optional<LongFault> last = LongFault.of(plan);
+        last.ifPresentOrElse(this::follow, () -> nemesis.follow(plan.schedule(), () -> {}));
         interpreter.drive(Stagger.rate(plan.rate(), workload.operations(plan)), this::heal);
-        cluster.timeline().schedule(plan.timeLimit(), this::endOfTime);
+        if (last.isEmpty()) {
+            cluster.timeline().schedule(plan.timeLimit(), this::endOfTime);
+        }
         watch(earlyEnd);
         cluster.timeline().runUntil(() -> finished || earlyEnd.get().isPresent());
         if (!finished && !cutShort) {
@@ -171,6 +180,24 @@ public final class TestRun {
         }
         cluster.timeline().runUntil(() -> finished);
         interpreter.disconnect();
+    }
+
+    /** The long fault waits for a healthy cluster. Its heal and the end of the run are later by as much. */
+    private void follow(LongFault last) {
+        Runnable await = () -> health.await(last.from(), lack -> {
+            Duration now = Duration.ofNanos(recorder.now());
+            Duration delay = Collections.max(List.of(Duration.ZERO, now.minus(last.from())));
+            List<ScheduledFault> later = last.rest().faults().stream()
+                    .map(timed -> new ScheduledFault(timed.at().plus(delay), timed.fault()))
+                    .toList();
+            nemesis.follow(new Schedule(later), Lateness.ofLongFault(delay, lack), () -> {});
+            cluster.timeline().schedule(plan.timeLimit().plus(delay).minus(now), this::endOfTime);
+        });
+        if (last.before().equals(Schedule.NONE)) {
+            await.run();
+        } else {
+            nemesis.follow(last.before(), await);
+        }
     }
 
     /** Looks for an early end also while a simulated change of members blocks, so that no operations follow it. */
@@ -252,6 +279,7 @@ public final class TestRun {
         listener.onEvent(event, responder);
         recovery = recovery.after(event);
         successes.add(event);
+        health.add(event);
         for (OnlineCheck check : checks) {
             Optional<Alert> alert = check.accept(event);
             alert.ifPresent(listener::onAlert);
@@ -287,6 +315,7 @@ public final class TestRun {
 
     private void recover() {
         healing = false;
+        nemesis.supervisor().stop();
         recordLag(lag);
         if (cutShort) {
             finished = true;

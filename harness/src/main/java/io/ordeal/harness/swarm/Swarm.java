@@ -11,6 +11,7 @@ import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -127,7 +128,7 @@ public record Swarm(SortedSet<Setting> drawn) {
         for (Setting setting : drawn) {
             switch (setting) {
                 case FAULTS, DENSITY, RATE -> {}
-                case NODES -> plan.nodes(nodes);
+                case NODES -> plan.nodes(hasRoles(settings) ? settings.nodes() : nodes);
                 case KEYS -> plan.keys(keys);
                 case CONCURRENCY -> plan.concurrency(concurrency);
                 case OP_TIMEOUT -> plan.opTimeout(checksPasswords ? PASSWORD_TIMEOUT : opTimeout);
@@ -136,6 +137,11 @@ public record Swarm(SortedSet<Setting> drawn) {
         }
         plan.density(drawn.contains(Setting.DENSITY) ? faults.density() : settings.density());
         return (drawn.contains(Setting.FAULTS) ? plan.swarmFaults(chosen) : plan.faults(chosen)).build();
+    }
+
+    /** Roles say how many nodes there are. */
+    private static boolean hasRoles(TestPlan plan) {
+        return !plan.roles().equals(Roles.NONE);
     }
 
     private static boolean isOwnSimulation(TestPlan settings) {
@@ -170,7 +176,7 @@ public record Swarm(SortedSet<Setting> drawn) {
                 .map(setting -> switch (setting) {
                     case FAULTS -> "faults " + String.join(",", plan.faults());
                     case DENSITY -> "density " + plan.density();
-                    case NODES -> plan.nodes() + " nodes";
+                    case NODES -> hasRoles(plan) ? "" : plan.nodes() + " nodes";
                     case KEYS -> plan.keys() == 1 ? "1 key" : plan.keys() + " keys";
                     case CONCURRENCY -> plan.concurrency() + " clients";
                     case RATE -> String.format(Locale.ROOT, "%.0f operations per second", plan.rate());
@@ -186,7 +192,9 @@ public record Swarm(SortedSet<Setting> drawn) {
     public Optional<String> describeSeries(TestPlan settings) {
         Stream<String> workloads =
                 Stream.of("workloads").filter(_ -> settings.workload().equals(Workloads.ALL_NAMES));
-        Stream<Setting> varied = drawn.stream().filter(each -> each != Setting.SHORTCUTS || isOwnSimulation(settings));
+        Stream<Setting> varied = drawn.stream()
+                .filter(each -> each != Setting.SHORTCUTS || isOwnSimulation(settings))
+                .filter(each -> each != Setting.NODES || !hasRoles(settings));
         String names = Stream.concat(workloads, varied.map(Setting::word)).collect(joining(", "));
         String where = settings.cluster() == ClusterKind.SIM ? "simulated" : "in Docker";
         return Optional.of("each seed draws its own " + names + " · " + where).filter(_ -> !names.isEmpty());

@@ -150,7 +150,7 @@ class MainTest {
         @Test
         void aScheduleThatMakesNoSenseIsRefusedWithItsLine() throws IOException {
             Path mine = folder.resolve("mine.txt");
-            refuses(mine, "1s kill leader\n2s kill leadr\n", ": line 2, '2s kill leadr': unknown target 'leadr'");
+            refuses(mine, "1s kill leader\n2s kill lead?r\n", ": line 2, '2s kill lead?r': unknown target 'lead?r'");
             refuses(mine, "1m kill leader", "'kill leader' at 60s would come after the end of the run at 10s");
             refuses(mine, "1s kill n9", "'kill n9' names a node that is not among [n1, n2, n3, n4, n5]");
             Files.delete(mine);

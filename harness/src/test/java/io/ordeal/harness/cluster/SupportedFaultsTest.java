@@ -52,7 +52,7 @@ class SupportedFaultsTest {
             leftOut.clear();
             TestPlan redrawn = SupportedFaults.redrawn(plan, SupportedFaultsTest::withoutDisconnect, leftOut::add);
 
-            assertThat(leftOut).containsExactly("impair: some faults are left out, since its kernel is old");
+            assertThat(leftOut).containsExactly("impair: the faults disconnect are left out, since its kernel is old");
             assertThat(redrawn.schedule().faults())
                     .noneMatch(fault -> fault.fault() instanceof Fault.Disconnect)
                     .anyMatch(fault -> fault.fault() instanceof Fault.Impair);

@@ -3,6 +3,7 @@ package io.ordeal.nemesis.fault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,10 @@ public record FaultEvidence(
     public static final String MILLIS = "millis";
 
     private static final String ERROR = "error";
+
+    /** The facts that programs read. A node may have one of these names. */
+    private static final List<String> READ =
+            List.of(MILLIS, ERROR, "after", "victim", "strikes", "problem", "unrestored");
 
     public FaultEvidence {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -75,6 +80,11 @@ public record FaultEvidence(
         var all = new TreeMap<>(nodes);
         all.put(node.node(), node);
         var evidence = new FaultEvidence(tookEffect, facts, all);
-        return node.text().isEmpty() ? evidence : evidence.with(node.node().value(), node.text());
+        return node.text().isEmpty() ? evidence : evidence.with(factName(node.node()), node.text());
+    }
+
+    /** Returns the name of the fact that says what a fault did to a node. */
+    public static String factName(NodeName node) {
+        return READ.contains(node.value()) ? "node " + node : node.value();
     }
 }

@@ -4,21 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.nemesis.fault.DiskFault.Data;
 import io.ordeal.nemesis.fault.DiskFault.FileDamage;
-import io.ordeal.nemesis.fault.PartitionSpec.Groups;
-import io.ordeal.nemesis.fault.PartitionSpec.Link;
-import io.ordeal.nemesis.fault.PartitionSpec.Links;
-import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Deque;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The notation of faults in plans, schedules and reports: {@code kill leader}, {@code impair n1 loss 20%}. */
 final class FaultNotation {
@@ -34,79 +26,81 @@ final class FaultNotation {
     private static final String DISK_FAULTS =
             "flip DATA, truncate DATA, errors, full, slow TIME or rollback, where DATA is log or snapshot";
 
-    private static final Pattern NODE = Pattern.compile("[a-z][a-z0-9-]*[0-9]");
     private static final Pattern SPACE = Pattern.compile("\\s+");
 
     private FaultNotation() {}
 
     static String write(Fault fault) {
         return switch (fault) {
-            case Fault.Partition(PartitionSpec spec) -> "partition " + write(spec);
+            case Fault.Partition(PartitionSpec spec) -> "partition " + TargetNotation.write(spec);
             case Fault.Heal() -> "heal";
-            case Fault.Kill(Target target) -> "kill " + write(target);
-            case Fault.Terminate(Target target) -> "terminate " + write(target);
+            case Fault.Kill(Target target) -> "kill " + TargetNotation.write(target);
+            case Fault.Terminate(Target target) -> "terminate " + TargetNotation.write(target);
             case Fault.Start(Target target) -> healing("start", target);
             case Fault.Ambush(Fault.Occasion occasion) -> "ambush " + word(occasion);
             case Fault.CrashPointAmbush ambush -> "ambush " + AmbushNotation.write(ambush);
             case Fault.Disarm() -> "disarm";
-            case Fault.Pause(Target target) -> "pause " + write(target);
+            case Fault.Pause(Target target) -> "pause " + TargetNotation.write(target);
             case Fault.Resume(Target target) -> healing("resume", target);
-            case Fault.Impair(Target target, Impairment how) -> "impair " + write(target) + " " + write(how);
+            case Fault.Impair(Target target, Impairment how) ->
+                "impair " + TargetNotation.write(target) + " " + write(how);
             case Fault.Calm() -> "calm";
-            case Fault.Disconnect(Target target) -> "disconnect " + write(target);
-            case Fault.SkewClocks(Target target, ClockSkew how) -> "clock " + write(target) + " " + write(how);
+            case Fault.Disconnect(Target target) -> "disconnect " + TargetNotation.write(target);
+            case Fault.SkewClocks(Target target, ClockSkew how) ->
+                "clock " + TargetNotation.write(target) + " " + write(how);
             case Fault.ResetClocks() -> "reset-clocks";
             case Fault.FailDisks(Target target, DiskFault how) ->
-                (how instanceof FileDamage ? "damage " : "disk ") + write(target) + " " + write(how);
+                (how instanceof FileDamage ? "damage " : "disk ") + TargetNotation.write(target) + " " + write(how);
             case Fault.RepairDisks() -> "repair-disks";
             case Fault.Grow() -> "grow";
-            case Fault.Shrink(Target target) -> "shrink " + write(target);
-            case Fault.Replace(Target target) -> "replace " + write(target);
+            case Fault.Shrink(Target target) -> "shrink " + TargetNotation.write(target);
+            case Fault.Replace(Target target) -> "replace " + TargetNotation.write(target);
             case Fault.RestoreMembers() -> "restore-members";
-            case Fault.Transfer(Target target) -> "transfer " + write(target);
-            case Fault.Upgrade(Target target) -> "upgrade " + write(target);
+            case Fault.Transfer(Target target) -> "transfer " + TargetNotation.write(target);
+            case Fault.Upgrade(Target target) -> "upgrade " + TargetNotation.write(target);
             case Fault.FinishUpgrade() -> "finish-upgrade";
         };
     }
 
     static Fault read(String text) {
-        String[] parts = SPACE.split(text.strip().toLowerCase(Locale.ROOT), 2);
+        String[] parts = SPACE.split(text.strip(), 2);
         String rest = parts.length > 1 ? parts[1] : "";
-        return switch (parts[0]) {
-            case "partition" -> new Fault.Partition(partition(rest));
+        var aimed = TargetNotation.Aimed.split(rest);
+        return switch (parts[0].toLowerCase(Locale.ROOT)) {
+            case "partition" -> new Fault.Partition(TargetNotation.partition(rest));
             case "heal" -> alone(new Fault.Heal(), rest);
-            case "kill" -> new Fault.Kill(target(rest));
-            case "terminate" -> new Fault.Terminate(target(rest));
+            case "kill" -> new Fault.Kill(TargetNotation.target(rest));
+            case "terminate" -> new Fault.Terminate(TargetNotation.target(rest));
             case "start" -> new Fault.Start(healed(rest));
             case "ambush" -> AmbushNotation.read(text.strip().substring(parts[0].length()));
             case "disarm" -> alone(new Fault.Disarm(), rest);
-            case "pause" -> new Fault.Pause(target(rest));
+            case "pause" -> new Fault.Pause(TargetNotation.target(rest));
             case "resume" -> new Fault.Resume(healed(rest));
-            case "impair" -> new Fault.Impair(firstTarget(rest), impairment(afterTarget(rest)));
+            case "impair" -> new Fault.Impair(aimed.target(), impairment(aimed.rest()));
             case "calm" -> alone(new Fault.Calm(), rest);
-            case "disconnect" -> new Fault.Disconnect(target(rest));
-            case "clock" -> new Fault.SkewClocks(firstTarget(rest), skew(afterTarget(rest)));
+            case "disconnect" -> new Fault.Disconnect(TargetNotation.target(rest));
+            case "clock" -> new Fault.SkewClocks(aimed.target(), skew(aimed.rest()));
             case "reset-clocks" -> alone(new Fault.ResetClocks(), rest);
-            case "disk" -> new Fault.FailDisks(firstTarget(rest), diskFault(afterTarget(rest)));
-            case "damage" -> new Fault.FailDisks(firstTarget(rest), damage(afterTarget(afterTarget(text.strip()))));
+            case "disk" -> new Fault.FailDisks(aimed.target(), diskFault(aimed.rest()));
+            case "damage" -> new Fault.FailDisks(aimed.target(), damage(aimed.rest()));
             case "repair-disks" -> alone(new Fault.RepairDisks(), rest);
             case "grow" -> alone(new Fault.Grow(), rest);
-            case "shrink" -> new Fault.Shrink(target(rest));
-            case "replace" -> new Fault.Replace(target(rest));
+            case "shrink" -> new Fault.Shrink(TargetNotation.target(rest));
+            case "replace" -> new Fault.Replace(TargetNotation.target(rest));
             case "restore-members" -> alone(new Fault.RestoreMembers(), rest);
-            case "transfer" -> new Fault.Transfer(target(rest));
-            case "upgrade" -> new Fault.Upgrade(target(rest));
+            case "transfer" -> new Fault.Transfer(TargetNotation.target(rest));
+            case "upgrade" -> new Fault.Upgrade(TargetNotation.target(rest));
             case "finish-upgrade" -> alone(new Fault.FinishUpgrade(), rest);
             default -> throw unknown("fault", text, FAULTS);
         };
     }
 
     private static String healing(String what, Target target) {
-        return target == Target.Selector.ALL ? what : what + " " + write(target);
+        return target == Target.Selector.ALL ? what : what + " " + TargetNotation.write(target);
     }
 
     private static Target healed(String text) {
-        return text.isEmpty() ? Target.Selector.ALL : target(text);
+        return text.isEmpty() ? Target.Selector.ALL : TargetNotation.target(text);
     }
 
     private static Fault alone(Fault fault, String rest) {
@@ -114,82 +108,6 @@ final class FaultNotation {
             throw new IllegalArgumentException("%s stands alone, but '%s' follows it".formatted(write(fault), rest));
         }
         return fault;
-    }
-
-    private static Target firstTarget(String text) {
-        return target(SPACE.split(text, 2)[0]);
-    }
-
-    private static String afterTarget(String text) {
-        String[] parts = SPACE.split(text, 2);
-        return parts.length > 1 ? parts[1] : "";
-    }
-
-    private static String write(Target target) {
-        return switch (target) {
-            case Target.Selector selector -> word(selector);
-            case Target.Nodes(var nodes) -> names(nodes, ",");
-        };
-    }
-
-    private static Target target(String text) {
-        List<String> names = List.of(text.split(",", -1));
-        if (names.stream().allMatch(name -> NODE.matcher(name).matches())) {
-            return new Target.Nodes(
-                    new TreeSet<>(names.stream().map(NodeName::new).toList()));
-        }
-        return find(Target.Selector.class, text)
-                .orElseThrow(() -> unknown(
-                        "target", text, words(Target.Selector.class) + " or a node such as n2, or several as n2,n3"));
-    }
-
-    private static String write(PartitionSpec spec) {
-        return switch (spec) {
-            case PartitionShape shape -> word(shape);
-            case Groups(var groups) ->
-                groups.stream().map(group -> names(group, " ")).collect(joining(" | "));
-            case Links(var links) ->
-                links.stream().map(link -> link.from() + ">" + link.to()).collect(joining(" "));
-            case Grudge(var ignored) ->
-                ignored.entrySet().stream()
-                        .flatMap(entry -> entry.getValue().stream().map(from -> from + ">" + entry.getKey()))
-                        .collect(joining(" "));
-        };
-    }
-
-    private static PartitionSpec partition(String text) {
-        if (text.contains("|")) {
-            return new Groups(Stream.of(text.split("\\|", -1))
-                    .map(group -> words(group).map(FaultNotation::node).toList())
-                    .toList());
-        }
-        if (text.contains(">")) {
-            return new Links(words(text).map(FaultNotation::link).toList());
-        }
-        return find(PartitionShape.class, text)
-                .orElseThrow(() -> unknown(
-                        "division",
-                        text,
-                        words(PartitionShape.class) + ", groups such as n1 n2 | n3, or links such as n1>n2 n3>n2"));
-    }
-
-    private static Link link(String text) {
-        List<String> ends = List.of(text.split(">", -1));
-        if (ends.size() != 2) {
-            throw new IllegalArgumentException("'" + text + "' is no link between two nodes such as n1>n2");
-        }
-        return new Link(node(ends.getFirst()), node(ends.getLast()));
-    }
-
-    private static NodeName node(String text) {
-        if (!NODE.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no node such as n2");
-        }
-        return new NodeName(text);
-    }
-
-    private static String names(Collection<NodeName> nodes, String separator) {
-        return nodes.stream().map(NodeName::value).collect(joining(separator));
     }
 
     static String write(Impairment impairment) {
@@ -278,8 +196,10 @@ final class FaultNotation {
 
     /** A pattern keeps its capital letters. */
     private static FileDamage damage(String text) {
-        String kind = SPACE.split(text, 2)[0].toLowerCase(Locale.ROOT);
-        return new FileDamage(constant("kind of damage", FileDamage.Kind.class, kind), afterTarget(text));
+        String[] parts = SPACE.split(text, 2);
+        String kind = parts[0].toLowerCase(Locale.ROOT);
+        return new FileDamage(
+                constant("kind of damage", FileDamage.Kind.class, kind), parts.length > 1 ? parts[1] : "");
     }
 
     /** Returns a constant as it is written: in lower case, with hyphens. */
@@ -287,9 +207,9 @@ final class FaultNotation {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static <E extends Enum<E>> Optional<E> find(Class<E> type, String word) {
+    static <E extends Enum<E>> Optional<E> find(Class<E> type, String word) {
         return Arrays.stream(type.getEnumConstants())
-                .filter(constant -> word(constant).equals(word))
+                .filter(constant -> word(constant).equalsIgnoreCase(word))
                 .findFirst();
     }
 
@@ -297,15 +217,11 @@ final class FaultNotation {
         return find(type, word).orElseThrow(() -> unknown(kind, word, words(type)));
     }
 
-    private static <E extends Enum<E>> String words(Class<E> type) {
+    static <E extends Enum<E>> String words(Class<E> type) {
         return Arrays.stream(type.getEnumConstants()).map(FaultNotation::word).collect(joining(", "));
     }
 
-    private static Stream<String> words(String text) {
-        return SPACE.splitAsStream(text.strip()).filter(word -> !word.isEmpty());
-    }
-
-    private static IllegalArgumentException unknown(String kind, String text, String known) {
+    static IllegalArgumentException unknown(String kind, String text, String known) {
         return new IllegalArgumentException("unknown %s '%s': must be one of %s".formatted(kind, text, known));
     }
 
@@ -316,7 +232,7 @@ final class FaultNotation {
         private final Deque<String> words;
 
         Words(String phrase) {
-            this.phrase = phrase.strip();
+            this.phrase = phrase.strip().toLowerCase(Locale.ROOT);
             this.words = new ArrayDeque<>(Arrays.asList(SPACE.split(this.phrase)));
         }
 

@@ -6,8 +6,10 @@ import io.ordeal.nemesis.fault.PartitionSpec.Links;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,7 +22,14 @@ final class PartitionResolver {
 
     static ResolvedFault resolve(PartitionSpec spec, ClusterView view, RandomGenerator random) {
         return switch (spec) {
+            case PartitionShape shape
+            when view.hasRoles() -> new RolePartitions(view, random).shape(shape, Optional.empty());
             case PartitionShape shape -> resolve(shape, view, random);
+            case PartitionSpec.OfRole(PartitionShape shape, String role) ->
+                new RolePartitions(view, random).shape(shape, Optional.of(role));
+            case PartitionSpec.Between cut -> between(cut, view, random);
+            case Groups groups when view.hasRoles() -> new RolePartitions(view, random).groups(groups);
+            case Links links when view.hasRoles() -> new RolePartitions(view, random).links(links);
             case Groups(List<List<NodeName>> groups) -> {
                 var all = new ArrayList<>(groups);
                 view.nodes().stream()
@@ -31,6 +40,22 @@ final class PartitionResolver {
             case Links(List<Link> links) -> ResolvedFault.plain(new Fault.Partition(Grudge.of(links)));
             case Grudge grudge -> ResolvedFault.plain(new Fault.Partition(grudge));
         };
+    }
+
+    /** The side that is named, or else the first, is selected first. The other side is selected among the remaining nodes. */
+    private static ResolvedFault between(PartitionSpec.Between cut, ClusterView view, RandomGenerator random) {
+        boolean isSwapped = cut.from() == Target.Selector.ALL || cut.to() instanceof Target.Nodes;
+        Target second = isSwapped ? cut.from() : cut.to();
+        var one = TargetResolver.selectToDegrade(isSwapped ? cut.to() : cut.from(), view, random);
+        var rest = new ArrayList<>(view.nodes());
+        rest.removeAll(one.nodes());
+        var other = second == Target.Selector.ALL
+                ? TargetResolver.first(rest.size(), rest)
+                : TargetResolver.select(second, view, rest, random);
+        Grudge grudge = cut.bothWays()
+                ? Grudge.between(List.of(one.nodes(), other.nodes()))
+                : oneWay((isSwapped ? other : one).nodes(), (isSwapped ? one : other).nodes());
+        return new ResolvedFault(new Fault.Partition(grudge), one.remark().or(other::remark));
     }
 
     private static ResolvedFault resolve(PartitionShape shape, ClusterView view, RandomGenerator random) {
@@ -50,7 +75,7 @@ final class PartitionResolver {
      * @param nodes all nodes, shuffled
      * @param center the leader, the isolated node or the bridge, in shapes that have one
      */
-    private static Grudge grudge(PartitionShape shape, List<NodeName> nodes, NodeName center, RandomGenerator random) {
+    static Grudge grudge(PartitionShape shape, List<NodeName> nodes, NodeName center, RandomGenerator random) {
         List<NodeName> others =
                 nodes.stream().filter(node -> !node.equals(center)).toList();
         return switch (shape) {
@@ -101,7 +126,7 @@ final class PartitionResolver {
         return new Grudge(ignored);
     }
 
-    private static Grudge oneWay(List<NodeName> senders, List<NodeName> receivers) {
+    static Grudge oneWay(Collection<NodeName> senders, Collection<NodeName> receivers) {
         var ignored = new TreeMap<NodeName, SortedSet<NodeName>>();
         receivers.forEach(node -> ignored.put(node, new TreeSet<>(senders)));
         return new Grudge(ignored);

@@ -1,15 +1,25 @@
 package io.ordeal.nemesis.fault;
 
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** How a network is partitioned: by shape, or between given nodes. Resolved, it is a {@link Grudge}. */
-public sealed interface PartitionSpec permits PartitionShape, PartitionSpec.Groups, PartitionSpec.Links, Grudge {
+public sealed interface PartitionSpec
+        permits PartitionShape,
+                PartitionSpec.Groups,
+                PartitionSpec.Links,
+                PartitionSpec.OfRole,
+                PartitionSpec.Between,
+                Grudge {
 
-    /** Nodes reach only those of their own group; a node in no group is isolated. */
+    /**
+     * Nodes reach only the nodes of their own group. A node in no group is isolated. In a cluster with roles it keeps all its links
+     * instead, and a name may be that of a role.
+     */
     record Groups(List<List<NodeName>> groups) implements PartitionSpec {
         public Groups {
             groups = groups.stream().map(List::copyOf).toList();
@@ -21,10 +31,36 @@ public sealed interface PartitionSpec permits PartitionShape, PartitionSpec.Grou
         }
     }
 
-    /** Cuts these links, and no others. */
+    /** Cuts these links, and no others. The name of a role stands for each of its nodes. */
     record Links(List<Link> links) implements PartitionSpec {
         public Links {
             links = List.copyOf(links);
+        }
+    }
+
+    /**
+     * A shape for one role, such as {@code halves of etcd}. A shape that cuts off some nodes takes them from this role. Any other shape
+     * cuts only links within the role.
+     */
+    record OfRole(PartitionShape shape, String role) implements PartitionSpec {
+        public OfRole {
+            Roles.requireName(role);
+        }
+    }
+
+    /**
+     * Cuts the links between two targets, and no others, such as {@code leader | etcd}. {@code all} stands for all other nodes.
+     *
+     * @param bothWays whether it also cuts what {@code to} sends to {@code from}
+     */
+    record Between(Target from, Target to, boolean bothWays) implements PartitionSpec {
+        public Between {
+            if (from instanceof Target.Nodes && to instanceof Target.Nodes) {
+                throw new IllegalArgumentException("both sides are names; use groups or links for them");
+            }
+            if (from == Target.Selector.ALL && to == Target.Selector.ALL) {
+                throw new IllegalArgumentException("all stands for all other nodes, so only one side can be all");
+            }
         }
     }
 
@@ -41,7 +77,11 @@ public sealed interface PartitionSpec permits PartitionShape, PartitionSpec.Grou
     default SortedSet<NodeName> names() {
         var names = new TreeSet<NodeName>();
         switch (this) {
-            case PartitionShape _ -> {}
+            case PartitionShape _, OfRole _ -> {}
+            case Between(Target from, Target to, boolean _) -> {
+                names.addAll(from.names());
+                names.addAll(to.names());
+            }
             case Groups(var groups) -> groups.forEach(names::addAll);
             case Links(var links) -> links.forEach(link -> Collections.addAll(names, link.from(), link.to()));
             case Grudge(var ignored) ->

@@ -3,6 +3,7 @@ package io.ordeal.nemesis.fault;
 import io.ordeal.nemesis.fault.TargetResolver.Selection;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -40,16 +41,16 @@ public record ResolvedFault(Fault fault, Optional<String> remark) {
                 on(TargetResolver.selectToDegrade(target, view, random), nodes -> new Fault.SkewClocks(nodes, how));
             case Fault.FailDisks(Target target, DiskFault how) ->
                 on(
-                        TargetResolver.select(target, view, TargetResolver.noticing(target, view), random),
+                        TargetResolver.select(target, view, TargetResolver.withDisks(target, view), random),
                         nodes -> new Fault.FailDisks(nodes, how));
             case Fault.Shrink(Target target) ->
-                on(TargetResolver.select(target, view, new TreeSet<>(view.nodes()), random), Fault.Shrink::new);
+                on(TargetResolver.selectMembers(target, view, new TreeSet<>(view.nodes()), random), Fault.Shrink::new);
             case Fault.Replace(Target target) ->
-                on(TargetResolver.select(target, view, new TreeSet<>(view.nodes()), random), Fault.Replace::new);
+                on(TargetResolver.selectMembers(target, view, new TreeSet<>(view.nodes()), random), Fault.Replace::new);
             case Fault.Transfer(Target target) -> {
                 var followers = new TreeSet<NodeName>(view.running());
                 view.leaders().stream().findFirst().ifPresent(followers::remove);
-                yield on(TargetResolver.select(target, view, followers, random), Fault.Transfer::new);
+                yield on(TargetResolver.selectMembers(target, view, followers, random), Fault.Transfer::new);
             }
             case Fault.Upgrade(Target target) -> {
                 var candidates = target instanceof Target.Nodes ? view.running() : view.upgradable();
@@ -72,7 +73,10 @@ public record ResolvedFault(Fault fault, Optional<String> remark) {
             Function<Target, Fault> fault) {
         return target == Target.Selector.ALL
                 ? plain(fault.apply(new Target.Nodes(candidates)))
-                : on(TargetResolver.select(target, view, candidates, random), fault);
+                : on(
+                        TargetResolver.select(
+                                target, view.withRoles(view.roles().withSpared(List.of())), candidates, random),
+                        fault);
     }
 
     static ResolvedFault plain(Fault fault) {

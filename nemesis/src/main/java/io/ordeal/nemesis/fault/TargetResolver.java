@@ -22,8 +22,12 @@ final class TargetResolver {
 
     /** @param candidates nodes that the fault can affect */
     static Selection select(Target target, ClusterView view, Collection<NodeName> candidates, RandomGenerator random) {
+        if (view.hasRoles()) {
+            return new RoleTargets(view, random).select(target, candidates);
+        }
         List<NodeName> shuffled = shuffled(candidates, random);
         return switch (target) {
+            case Target.OfRole _ -> new Selection(new TreeSet<>(), Optional.of("the nodes have no roles"));
             case Target.Nodes(SortedSet<NodeName> nodes) -> named(nodes, view, candidates);
             case Target.Selector.LEADER -> leader(view, candidates, random);
             case Target.Selector.ONE -> first(1, shuffled);
@@ -39,8 +43,28 @@ final class TargetResolver {
      */
     static Selection selectToDegrade(Target target, ClusterView view, RandomGenerator random) {
         SortedSet<NodeName> candidates = noticing(target, view);
+        if (view.hasRoles() && !(target instanceof Target.Nodes)) {
+            var whole = new ClusterView(view.nodes(), view.leaders(), new TreeSet<>(), new TreeSet<>());
+            return select(target, whole.withoutDisk(view.withoutDisk()).withRoles(view.roles()), candidates, random);
+        }
         return target == Target.Selector.MINORITY
                 ? first(largestMinority(view.nodes().size()), shuffled(candidates, random))
+                : select(target, view, candidates, random);
+    }
+
+    /** Returns the nodes that a fault of disks can affect. */
+    static SortedSet<NodeName> withDisks(Target target, ClusterView view) {
+        SortedSet<NodeName> nodes = noticing(target, view);
+        nodes.removeAll(view.withoutDisk());
+        return nodes;
+    }
+
+    /** Selects nodes for a change of members. Unless they are named, they have the role whose members change. */
+    static Selection selectMembers(
+            Target target, ClusterView view, Collection<NodeName> candidates, RandomGenerator random) {
+        Optional<String> role = view.roles().changing();
+        return target instanceof Target.Selector selector && role.isPresent()
+                ? select(Target.of(selector, role.get()), view, candidates, random)
                 : select(target, view, candidates, random);
     }
 
@@ -49,7 +73,7 @@ final class TargetResolver {
         return target instanceof Target.Nodes || target == Target.Selector.ALL ? view.up() : view.running();
     }
 
-    private static Selection named(Collection<NodeName> names, ClusterView view, Collection<NodeName> candidates) {
+    static Selection named(Collection<NodeName> names, ClusterView view, Collection<NodeName> candidates) {
         var nodes = new TreeSet<>(names);
         nodes.retainAll(candidates);
         String missing = names.stream()
@@ -61,7 +85,7 @@ final class TargetResolver {
 
     private static String reason(NodeName node, ClusterView view) {
         if (view.running().contains(node)) {
-            return " leads already";
+            return view.withoutDisk().contains(node) ? " has no data folder" : " leads already";
         }
         return view.nodes().contains(node) ? " is down or paused already" : " is no member";
     }

@@ -112,12 +112,12 @@ public record FaultPackage(String name, List<WeightedFault> faults, Timing timin
     }
 
     /** Time without faults at both ends of a run. */
-    private static final Duration QUIET = Duration.ofMillis(1500);
+    static final Duration QUIET = Duration.ofMillis(1500);
 
     /** In runs that are shorter than this, all times are shortened in proportion, so that there are faults in them too. */
     private static final Duration SHORT = Duration.ofSeconds(24);
 
-    private static final Duration TOO_SHORT = Duration.ofSeconds(1);
+    static final Duration TOO_SHORT = Duration.ofSeconds(1);
 
     public FaultPackage {
         faults = List.copyOf(faults);
@@ -180,7 +180,7 @@ public record FaultPackage(String name, List<WeightedFault> faults, Timing timin
         if (run.compareTo(TOO_SHORT) < 0) {
             return List.of();
         }
-        double scale = Math.min(1.0, (double) run.toMillis() / SHORT.toMillis());
+        double scale = scale(run);
         if (density == 0) {
             Duration from = Duration.ofMillis(random.nextLong(run.toMillis() / 3));
             return untilHealed(drawFault(random), from, run.minusMillis(1), scale, random);
@@ -202,13 +202,18 @@ public record FaultPackage(String name, List<WeightedFault> faults, Timing timin
         }
     }
 
+    /** Returns the factor by which times are shortened in a run. */
+    static double scale(Duration run) {
+        return Math.min(1.0, (double) run.toMillis() / SHORT.toMillis());
+    }
+
     /** Returns how late the first of few faults may be injected, so that it is healed before the end. */
     private static Duration latestFirst(Timing timing, Duration run) {
         Duration last = run.minus(timing.active).minus(timing.jitter);
         return timing.quiet.compareTo(last) < 0 ? timing.quiet : last;
     }
 
-    private static List<ScheduledFault> untilHealed(
+    static List<ScheduledFault> untilHealed(
             WeightedFault drawn, Duration from, Duration until, double scale, RandomGenerator random) {
         Fault fault = drawn.fault();
         var all = new ArrayList<ScheduledFault>();
@@ -255,7 +260,7 @@ public record FaultPackage(String name, List<WeightedFault> faults, Timing timin
         }
     }
 
-    private WeightedFault drawFault(RandomGenerator random) {
+    WeightedFault drawFault(RandomGenerator random) {
         int rest =
                 random.nextInt(faults.stream().mapToInt(WeightedFault::weight).sum());
         for (WeightedFault fault : faults) {
@@ -267,7 +272,7 @@ public record FaultPackage(String name, List<WeightedFault> faults, Timing timin
         throw new AssertionError("the weights of " + name + " do not add up");
     }
 
-    private static Duration scaled(Duration duration, double factor) {
+    static Duration scaled(Duration duration, double factor) {
         return Duration.ofMillis((long) (duration.toMillis() * factor));
     }
 }

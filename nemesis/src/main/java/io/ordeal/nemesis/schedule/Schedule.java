@@ -25,6 +25,11 @@ public record Schedule(List<ScheduledFault> faults) {
     private static final String HEADER = "# when, since the run began, and what\n";
     private static final int TIME_WIDTH = 10;
 
+    private static final List<Fault> LASTING = List.of(
+            new Fault.Partition(PartitionShape.ISOLATE_LEADER),
+            new Fault.Kill(Target.Selector.LEADER),
+            new Fault.Pause(Target.Selector.LEADER));
+
     public Schedule {
         faults =
                 faults.stream().sorted(Comparator.comparing(ScheduledFault::at)).toList();
@@ -54,16 +59,18 @@ public record Schedule(List<ScheduledFault> faults) {
         return seed * 0x9E3779B97F4A7C15L + name.hashCode();
     }
 
+    /** Returns whether a fault is one that {@link #withLasting} adds. */
+    public static boolean canLast(Fault fault) {
+        return LASTING.contains(fault);
+    }
+
     /**
      * Adds a fault that lasts, and no other with it: the leader is cut off, or killed or paused where there are no partitions. Many stores wait ten
      * seconds and more before they replace a leader, and lose only then what it has acknowledged alone.
      */
     public Schedule withLasting(Duration from, Duration until) {
         var all = new ArrayList<>(faults);
-        Stream.of(
-                        new Fault.Partition(PartitionShape.ISOLATE_LEADER),
-                        new Fault.Kill(Target.Selector.LEADER),
-                        new Fault.Pause(Target.Selector.LEADER))
+        LASTING.stream()
                 .filter(fault -> faults.stream()
                         .anyMatch(other -> other.fault().packageName().equals(fault.packageName())))
                 .findFirst()

@@ -48,6 +48,11 @@ public record Role(String name, List<NodeName> nodes, int needs) {
         return new NodeName(name + "-new" + number);
     }
 
+    /** Returns how many nodes it can lose while it has {@code size} of them. A role that needs a majority needs one of any size. */
+    public int canLose(int size) {
+        return Math.max(0, size - (needs == nodes.size() / 2 + 1 ? size / 2 + 1 : needs));
+    }
+
     /** Returns whether a node has this role from the start, or has joined it. */
     public boolean has(NodeName node) {
         String prefix = name + "-new";

@@ -21,8 +21,10 @@ import java.util.stream.Stream;
  * @param serving the nodes that clients connect to
  * @param spared the nodes that get no faults
  * @param supervised the nodes that a supervisor would start again if they ended by themselves
+ * @param changingRole the role whose members change under {@code member} faults; empty if none is named
  */
-public record Roles(List<Role> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised) {
+public record Roles(
+        List<Role> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised, String changingRole) {
 
     public static final Roles NONE = new Roles(List.of(), List.of(), List.of(), List.of());
 
@@ -53,6 +55,10 @@ public record Roles(List<Role> all, List<NodeName> serving, List<NodeName> spare
                 .flatMap(List::stream)
                 .forEach(node -> require(nodes.contains(node), "the node " + node + " has no role"));
         require(all.isEmpty() || !serving.isEmpty(), "no node serves clients");
+    }
+
+    public Roles(List<Role> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised) {
+        this(all, serving, spared, supervised, "");
     }
 
     /**
@@ -149,26 +155,40 @@ public record Roles(List<Role> all, List<NodeName> serving, List<NodeName> spare
 
     /** Lets clients connect only to these roles and nodes. */
     public Roles withServing(Collection<String> names) {
-        return new Roles(all, resolve(names), spared, supervised);
+        return new Roles(all, resolve(names), spared, supervised, changingRole);
     }
 
     /** Keeps all faults away from these roles and nodes. */
     public Roles withSpared(Collection<String> names) {
-        return new Roles(all, serving, resolve(names), supervised);
+        return new Roles(all, serving, resolve(names), supervised, changingRole);
     }
 
     public Roles withSupervised(Collection<String> names) {
-        return new Roles(all, serving, spared, resolve(names));
+        return new Roles(all, serving, spared, resolve(names), changingRole);
+    }
+
+    /** Returns the role whose members change under {@code member} faults. */
+    public Optional<String> changing() {
+        return named(changingRole).map(Role::name);
+    }
+
+    /** Lets {@code member} faults add and remove only nodes of this role. */
+    public Roles withChanging(String role) {
+        return new Roles(all, serving, spared, supervised, required(role).name());
+    }
+
+    private Role required(String role) {
+        return named(role)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("there is no role \"%s\"; there are %s".formatted(role, text())));
     }
 
     /** Sets how many of its nodes a role needs. */
     public Roles withNeed(String role, int needs) {
-        Role old = named(role)
-                .orElseThrow(() ->
-                        new IllegalArgumentException("there is no role \"%s\"; there are %s".formatted(role, text())));
+        Role old = required(role);
         var changed = new ArrayList<>(all);
         changed.set(all.indexOf(old), new Role(role, old.nodes(), needs));
-        return new Roles(changed, serving, spared, supervised);
+        return new Roles(changed, serving, spared, supervised, changingRole);
     }
 
     /** Makes one role of these roles and nodes. It needs a majority. */
@@ -176,7 +196,7 @@ public record Roles(List<Role> all, List<NodeName> serving, List<NodeName> spare
         List<NodeName> nodes = resolve(names);
         var changed = new ArrayList<>(remaining(nodes));
         changed.add(Role.of(role, nodes));
-        return new Roles(changed, serving, spared, supervised);
+        return new Roles(changed, serving, spared, supervised, changingRole);
     }
 
     /** Leaves out nodes, such as services that have only set the cluster up. */
@@ -186,7 +206,8 @@ public record Roles(List<Role> all, List<NodeName> serving, List<NodeName> spare
                 remaining(nodes),
                 serving.stream().filter(stays).toList(),
                 spared.stream().filter(stays).toList(),
-                supervised.stream().filter(stays).toList());
+                supervised.stream().filter(stays).toList(),
+                changingRole);
     }
 
     /** A role that loses nodes needs a majority of the others. */

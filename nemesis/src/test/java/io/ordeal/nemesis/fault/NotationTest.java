@@ -71,7 +71,9 @@ class NotationTest {
     void unknownWordsAreRejectedWithTheKnownOnes() {
         rejects("", "unknown fault '': must be one of partition DIVISION, heal, kill TARGET");
         rejects("explode", "unknown fault 'explode': must be one of partition DIVISION");
-        rejects("kill leadr", "unknown target 'leadr': must be one of leader, one, minority, majority, all or a node");
+        rejects(
+                "kill lead?r",
+                "unknown target 'lead?r': must be one of leader, one, minority, majority, all or a node");
         rejects("kill", "unknown target ''");
         rejects(
                 "partition ring",
@@ -88,7 +90,7 @@ class NotationTest {
         rejects("clock n1 drift fast", "'drift fast': 'fast' must be a number of %");
         rejects("clock n1 strobe +1s", "'strobe +1s': 'every' must come where '' is");
         rejects("clock n1 drift 50% 2", "'drift 50% 2': nothing comes after it, but '2' does");
-        rejects("clock leadr drift 50%", "unknown target 'leadr'");
+        rejects("clock lead?r drift 50%", "unknown target 'lead?r'");
         rejects("impair n1 noise", "unknown impairment 'noise': must be one of loss N%, duplication N%,");
         rejects("impair n1 loss 0%", "a share is 1% to 100%, not 0%");
         rejects("impair n1 delay 10ms jitter 20ms", "is too much for a delay of");
