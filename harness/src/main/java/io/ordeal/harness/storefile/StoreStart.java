@@ -2,6 +2,7 @@ package io.ordeal.harness.storefile;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.docker.system.LeaderAware;
 import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.cluster.Containers;
@@ -110,6 +111,9 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
     private OpenCluster withLeader(OpenCluster open, LeaderSign sign) {
         var probes = new LeaderProbes(store, sign);
         var observer = new LeaderObserver(open.cluster(), probes, probes.limit());
+        if (store.cluster() instanceof LeaderAware cluster) {
+            cluster.findLeadersWith(observer::leaders);
+        }
         try {
             awaitLeader(observer, probes, sign);
         } catch (RuntimeException e) {
