@@ -2,7 +2,7 @@ package io.ordeal.harness.storefile;
 
 import static java.util.stream.Collectors.joining;
 
-import io.ordeal.docker.system.LeaderAware;
+import io.ordeal.docker.system.MemberCommands.LeaderAware;
 import io.ordeal.harness.client.HttpClient;
 import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.cluster.Containers;
@@ -17,10 +17,14 @@ import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Leads from started nodes to the first operation of a run: performs the setup, tries the operations, connects the clients, and finds
@@ -56,7 +60,8 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
         return switch (store.definition().access()) {
             case Requests requests -> withRequests(requests, afterClose);
             case Database database -> clients.open(database);
-            case ClientProgram _ -> {
+            case ClientProgram program -> {
+                requireProgram(program);
                 if (mayServeLate()) {
                     ProgramTrial.perform(store, workload);
                 }
@@ -70,6 +75,27 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
                         .connect(store.cluster(), node -> store.address(node, Optional.empty()), afterClose);
             }
         };
+    }
+
+    /** No wait helps if the program is missing. */
+    private void requireProgram(ClientProgram program) {
+        String name = store.ofClient(store.serving().getFirst()).words(program.command()).stream()
+                .findFirst()
+                .orElse("");
+        Path folder = RunningStore.folder(store.plan());
+        Stream<Path> places = name.contains("/")
+                ? Stream.of(folder)
+                : Stream.of(System.getenv()
+                                .getOrDefault("PATH", "/bin:/usr/bin")
+                                .split(":", -1))
+                        .map(folder::resolve);
+        if (File.separatorChar == '/'
+                && places.map(place -> place.resolve(name))
+                        .noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
+            throw new ClusterException(
+                    "%s: client: there is no executable program \"%s\"; name one on the PATH, or a file beside the store file, such as ./client.sh"
+                            .formatted(store.plan().system(), name));
+        }
     }
 
     /** Returns whether the file describes a cluster that needs more than open ports to serve clients. */

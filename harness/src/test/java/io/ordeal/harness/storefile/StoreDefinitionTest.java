@@ -120,11 +120,13 @@ class StoreDefinitionTest {
     void examplesOfTheManualAreRight() throws IOException {
         String manual = Files.readString(Path.of("../docs/store-file.md"))
                 + Files.readString(Path.of("../docs/store-file-reference.md"))
+                + Files.readString(Path.of("../docs/store-file-clusters.md"))
                 + Files.readString(Path.of("../docs/store-file-clients.md"));
         List<String> examples = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
                 .matcher(manual)
                 .results()
                 .map(block -> block.group(1))
+                .filter(block -> !block.contains("compose: "))
                 .toList();
         assertThat(examples).hasSizeGreaterThan(5);
         for (String example : examples) {
@@ -134,7 +136,7 @@ class StoreDefinitionTest {
                             + (example.contains("SELECT")
                                     ? "jdbc: jdbc:h2:mem\ndriver: h2.jar"
                                     : "write: PUT /$key $value");
-            assertThat(program(StoreDefinition.parse(file)).port()).isPositive();
+            assertThat(StoreDefinition.parse(file).nodes().runsInContainers()).isTrue();
         }
         assertThat(DataKind.allOperations())
                 .allSatisfy(operation -> assertThat(manual)
