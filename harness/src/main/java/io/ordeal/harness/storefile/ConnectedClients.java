@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import java.util.logging.LogManager;
 
 /**
@@ -55,19 +56,20 @@ record ConnectedClients(RunningStore store, Workload workload, Runnable afterClo
 
     /** Prepares a database, tries its statements, and connects to it. */
     OpenCluster open(Database database) {
-        BlockingClients.Opening<Connection> opening = connections(store);
+        BlockingClients.Opening<Connection> opening = connections(store, store::ofClient);
         var calls = new DatabaseCalls(database, workload);
         return connected(
                 opening, calls, new DatabaseSetup(store.serving(), store.startWait(), opening, calls)::perform);
     }
 
     /** Opens connections to the database of a store. */
-    static BlockingClients.Opening<Connection> connections(RunningStore store) {
+    static BlockingClients.Opening<Connection> connections(
+            RunningStore store, Function<NodeName, Placeholders> values) {
         var database = (Database) store.definition().access();
         Driver driver = driver(store.plan(), database);
         return node -> isolated(
                 database,
-                Objects.requireNonNull(driver.connect(store.ofClient(node).fill(database.url()), new Properties())));
+                Objects.requireNonNull(driver.connect(values.apply(node).fill(database.url()), new Properties())));
     }
 
     /** Sets the isolation level of a new connection, or closes it. */

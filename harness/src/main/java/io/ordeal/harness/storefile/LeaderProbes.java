@@ -14,7 +14,6 @@ import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.ResultSet;
@@ -116,10 +115,8 @@ final class LeaderProbes implements LeaderObserver.Question, AutoCloseable {
         }
     }
 
-    /** The URL names only this node, also where it has a list: the driver could choose another one. */
     private boolean leads(NodeName node, Query query) throws SQLException {
-        InetSocketAddress address = store.address(node, query.port());
-        String url = Placeholders.ofClient(store.plan().roles(), node, List.of(node), _ -> address)
+        String url = store.ofOnly(node, query.port())
                 .fill(((Database) store.definition().access()).url());
         try (Connection connection = Objects.requireNonNull(driver.orElseThrow().connect(url, new Properties()));
                 Statement statement = connection.createStatement();

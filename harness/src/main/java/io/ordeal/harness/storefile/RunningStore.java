@@ -41,6 +41,15 @@ record RunningStore(TestPlan plan, StoreDefinition definition, HttpCluster clust
         return Placeholders.ofClient(plan.roles(), node, serving(), each -> address(each, Optional.empty()));
     }
 
+    /**
+     * Returns the values for a client that must reach this very node. {@code $all} lists no other, which a driver could choose.
+     *
+     * @param port empty for the client port
+     */
+    Placeholders ofOnly(NodeName node, Optional<Integer> port) {
+        return Placeholders.ofClient(plan.roles(), node, List.of(node), _ -> address(node, port));
+    }
+
     /** Returns the values of placeholders for a command in a node, or a request to it. */
     Placeholders inNode(NodeName node) {
         return Placeholders.inNode(definition.nodes(), node, cluster.nodes(), access::host);

@@ -65,12 +65,17 @@ final class StoreSetup {
             case SetupStep.Request request -> () -> send(request, wait.limit());
             case SetupStep.Command command -> () -> run(command, wait.limit());
             case SetupStep.Statements(List<String> statements) ->
-                new StatementSetup(nodes, ConnectedClients.connections(store), statements, wait.limit())::attempt;
+                new StatementSetup(nodes, ConnectedClients.connections(store, this::ofClient), statements, wait.limit())
+                        ::attempt;
         };
         wait.until(_ -> attempt.get()
                 .map(setback -> new Setback(
                         place + setback.problem(),
                         setback.isFinal() ? setback.patience() : step.retry().or(setback::patience))));
+    }
+
+    private Placeholders ofClient(NodeName node) {
+        return step.in().equals(NodeChoice.ANY) ? store.ofClient(node) : store.ofOnly(node, Optional.empty());
     }
 
     private Optional<Setback> send(SetupStep.Request described, Duration limit) {

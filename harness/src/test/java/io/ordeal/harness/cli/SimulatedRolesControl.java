@@ -38,8 +38,8 @@ class SimulatedRolesControl {
         Stream<String> usual = Stream.of(
                 command,
                 "--system=" + file,
-                "--time-limit=1s",
-                "--rate=20",
+                "--time-limit=2s",
+                "--rate=50",
                 "--concurrency=2",
                 "--seed=1",
                 "--store=" + folder.resolve("store"));
