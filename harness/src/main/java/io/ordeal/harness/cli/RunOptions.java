@@ -18,13 +18,16 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that one run and many runs have in common. */
 final class RunOptions {
@@ -49,7 +52,7 @@ final class RunOptions {
             names = "--nodes",
             paramLabel = "N",
             description = "Number of nodes (default " + TestPlan.DEFAULT_NODES + ", or what a store file says)")
-    private Optional<Integer> nodes = Optional.empty();
+    private int nodes = TestPlan.DEFAULT_NODES;
 
     @Option(
             names = "--reads",
@@ -70,7 +73,7 @@ final class RunOptions {
             converter = DurationConverter.class,
             description = "How long each run performs operations under faults (default "
                     + TestPlan.DEFAULT_TIME_LIMIT_SECONDS + "s, or longer with a long failover)")
-    private Optional<Duration> timeLimit = Optional.empty();
+    private Duration timeLimit = Duration.ofSeconds(TestPlan.DEFAULT_TIME_LIMIT_SECONDS);
 
     @Option(
             names = "--rate",
@@ -147,6 +150,12 @@ final class RunOptions {
                     "Also damage files with this pattern, such as '*.log', on a minority of nodes. Some of flip, truncate, stale and delete before the pattern limit the kinds of damage. Can be repeated (default: what a store file names)")
     private List<String> damage = new ArrayList<>();
 
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    /** The options that a settings file has. */
+    private Set<String> inFile = Set.of();
+
     private Optional<Boolean> swarm = Optional.empty();
 
     @Option(
@@ -172,15 +181,23 @@ final class RunOptions {
         return ThreadLocalRandom.current().nextLong(SEEDS);
     }
 
-    /**
-     * Returns the settings that the user has chosen, so that no seed draws them.
-     *
-     * @param file the options that a settings file has
-     */
-    static Set<Setting> named(CommandSpec command, Set<String> file) {
-        var given = command.commandLine().getParseResult();
+    /** Takes note of the options that a settings file has set. */
+    void setByFile(Set<String> options) {
+        inFile = options;
+    }
+
+    private boolean isGiven(String option) {
+        return inFile.contains(option)
+                || Objects.requireNonNull(command)
+                        .commandLine()
+                        .getParseResult()
+                        .hasMatchedOption("--" + option);
+    }
+
+    /** Returns the settings that the user has chosen, so that no seed draws them. */
+    Set<Setting> named() {
         return Arrays.stream(Setting.values())
-                .filter(setting -> given.hasMatchedOption("--" + setting.word()) || file.contains(setting.word()))
+                .filter(setting -> isGiven(setting.word()))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Setting.class)));
     }
 
@@ -238,7 +255,7 @@ final class RunOptions {
      */
     TestPlan.Builder settings(String system) {
         TestPlan.Builder plan = SystemFile.set(settings(), system);
-        if (nodes.isPresent()) {
+        if (isGiven("nodes")) {
             Roles roles = SystemFile.set(TestPlan.builder().faults("none"), system)
                     .build()
                     .roles();
@@ -255,7 +272,9 @@ final class RunOptions {
         if (failover.filter(Duration::isZero).isPresent()) {
             throw new CommandException("--failover: must be above 0");
         }
-        nodes.ifPresent(plan::nodes);
+        if (isGiven("nodes")) {
+            plan.nodes(nodes);
+        }
         failover.ifPresent(plan::failover);
         return plan;
     }
@@ -279,7 +298,9 @@ final class RunOptions {
                     .powerFailures(powerFailures)
                     .strictNames(strictNames)
                     .failFast(failFast);
-            timeLimit.ifPresent(settings::timeLimit);
+            if (isGiven("time-limit")) {
+                settings.timeLimit(timeLimit);
+            }
             recoveryLimit.ifPresent(settings::recoveryLimit);
             return overriding(settings);
         } catch (IllegalArgumentException e) {

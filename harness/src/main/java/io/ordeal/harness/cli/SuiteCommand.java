@@ -9,6 +9,7 @@ import io.ordeal.harness.cli.console.DurationConverter;
 import io.ordeal.harness.cli.console.RunNotes;
 import io.ordeal.harness.cli.console.Subcommand;
 import io.ordeal.harness.cli.console.Terminal;
+import io.ordeal.harness.cluster.ClusterShape;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
@@ -164,8 +165,10 @@ final class SuiteCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         var fresh = new CommandLine(new SuiteCommand()).setCaseInsensitiveEnumValuesAllowed(true);
-        Set<Setting> named =
-                RunOptions.named(spec(), file.isPresent() ? SettingsFile.apply(file.get(), spec(), fresh) : Set.of());
+        if (file.isPresent()) {
+            run.setByFile(SettingsFile.apply(file.get(), spec(), fresh));
+        }
+        Set<Setting> named = run.named();
         var terminal = Terminal.standard(err());
         if (systems.isEmpty()) {
             systems.add(TestPlan.DEFAULT_SYSTEM);
@@ -230,15 +233,18 @@ final class SuiteCommand extends Subcommand {
             if (!system.definition().isEmpty()) {
                 system = system.toBuilder().cluster(cluster).build();
             }
-            boolean hasSize = Clusters.system(system).shape().hasSize();
-            int nodes =
-                    hasSize ? run.settings(name.strip()).faults("none").build().nodes() : 0;
+            Optional<TestPlan> own = Clusters.system(system).shape().equals(ClusterShape.ANY)
+                    ? Optional.empty()
+                    : Optional.of(run.settings(name.strip())
+                            .faults("none")
+                            .cluster(cluster)
+                            .build());
             for (String set : faults.isEmpty() ? usual : faults) {
-                for (String packages : packages(system, set, lines::add)) {
+                for (String packages : packages(own.orElse(system), set, lines::add)) {
                     for (String workload : workloads.isEmpty() ? allWorkloads(system) : workloads) {
                         if (isPossible(system.toBuilder().workload(workload).build(), packages, lines::add)) {
-                            combinations.add(new Combination(
-                                    workload, system.system(), system.definition(), system.compose(), nodes, packages));
+                            combinations.add(
+                                    new Combination(workload, system.system(), system.definition(), packages, own));
                         }
                     }
                 }

@@ -207,7 +207,7 @@ final class TestCommand extends Subcommand {
 
     /** Returns the settings that options or the store file name, which no seed draws. */
     private Set<Setting> named(TestPlan chosen) {
-        Set<Setting> named = RunOptions.named(spec(), Set.of());
+        Set<Setting> named = run.named();
         if (Clusters.system(chosen).shape().hasSize()) {
             named.add(Setting.NODES);
         }

@@ -63,8 +63,13 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
 
     @Override
     public ClusterShape shape() {
+        Roles roles = definition.nodes().roles();
         return new ClusterShape(
-                definition.nodes().roles(),
+                definition
+                        .members()
+                        .flatMap(members -> members.role())
+                        .map(role -> roles.withChanging(role.name()))
+                        .orElse(roles),
                 definition.nodes() instanceof EqualNodes equal ? equal.count() : Optional.empty(),
                 definition.failover());
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ordeal.harness.plan.PlanJson;
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.runner.EndedRun;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.store.StoreException;
@@ -182,9 +183,8 @@ public record SuiteFolder(Path path) {
                             each.required("workload").textValue(),
                             each.required("system").textValue(),
                             each.path("definition").asText(),
-                            each.path("compose").asText(),
-                            each.path("nodes").asInt(),
-                            each.required("faults").textValue())));
+                            each.required("faults").textValue(),
+                            Optional.ofNullable(each.get("settings")).map(own -> PlanJson.read(own.toString())))));
             return Optional.of(new SuitePlan(
                     PlanJson.read(json.required("settings").toString()),
                     combinations,
@@ -203,13 +203,17 @@ public record SuiteFolder(Path path) {
         return new Swarm(drawn);
     }
 
-    void writePlan(SuitePlan plan) throws StoreException {
-        ObjectNode json = JSON.createObjectNode();
+    private static JsonNode json(TestPlan plan) {
         try {
-            json.set("settings", JSON.readTree(PlanJson.write(plan.settings())));
+            return JSON.readTree(PlanJson.write(plan));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a plan is not JSON", e);
         }
+    }
+
+    void writePlan(SuitePlan plan) throws StoreException {
+        ObjectNode json = JSON.createObjectNode();
+        json.set("settings", json(plan.settings()));
         var combinations = json.putArray("combinations");
         for (Combination each : plan.combinations()) {
             ObjectNode written =
@@ -217,12 +221,7 @@ public record SuiteFolder(Path path) {
             if (!each.definition().isEmpty()) {
                 written.put("definition", each.definition());
             }
-            if (!each.compose().isEmpty()) {
-                written.put("compose", each.compose());
-            }
-            if (each.nodes() > 0) {
-                written.put("nodes", each.nodes());
-            }
+            each.ownSettings().ifPresent(own -> written.set("settings", json(own)));
             written.put("faults", each.faults());
         }
         json.put("seed", plan.seed()).put("shard", plan.shard().toString());

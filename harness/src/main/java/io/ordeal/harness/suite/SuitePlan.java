@@ -1,5 +1,6 @@
 package io.ordeal.harness.suite;
 
+import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.swarm.Swarm;
@@ -41,7 +42,7 @@ public record SuitePlan(TestPlan settings, List<Combination> combinations, long 
     public TestPlan plan(long run) {
         Combination combination = combination(run);
         TestPlan own = combination.in(settings);
-        Swarm drawn = combination.nodes() == 0 ? swarm : swarm.keeping(List.of(Swarm.Setting.NODES));
+        Swarm drawn = Clusters.system(own).shape().hasSize() ? swarm.keeping(List.of(Swarm.Setting.NODES)) : swarm;
         return drawn.plan(own, SupportedFaults.of(own, combination.faults(), _ -> {}), seed + round(run));
     }
 

@@ -3,6 +3,7 @@ package io.ordeal.harness.cli;
 import static io.ordeal.harness.cli.CommandResult.ordeal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.harness.suite.SuiteFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,10 @@ class SimulatedRolesControl {
 
     @Test
     void suiteHasTheRoles() throws IOException {
-        CommandResult ended = run("suite", FILE, "--faults=none", "--swarm");
+        CommandResult ended = run("suite", FILE, "--faults=none", "--swarm", "--name=one");
         assertThat(ended.code()).as("%s", ended).isZero();
+        var stored = SuiteFolder.of(folder.resolve("store"), "one").readPlan().orElseThrow();
+        assertThat(stored.plan(0).roles().text()).isEqualTo("db, idle");
     }
 
     @Test

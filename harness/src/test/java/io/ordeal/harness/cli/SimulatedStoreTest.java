@@ -53,7 +53,7 @@ class SimulatedStoreTest {
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
         assertThat(ended.out())
                 .containsPattern("linearizable +INVALID")
-                .contains(" came from n")
+                .contains(" came from or through n")
                 .doesNotContain("does not repeat");
         CommandResult again = CommandResult.ordeal("replay", store() + "/latest", "--store", store());
         assertThat(again.out()).contains("same history, byte for byte");

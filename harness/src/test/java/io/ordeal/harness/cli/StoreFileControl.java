@@ -28,7 +28,7 @@ class StoreFileControl extends ContainerRuns {
     void staleReadsOfAStoreOfOnesOwnAreFound() throws IOException {
         CommandResult ended = test("--system", describe(), "--nodes", "2", "--faults", "partition", "--seed", "1");
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains("The answer came from n");
+        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains(" came from or through n");
     }
 
     @Test
@@ -71,7 +71,7 @@ class StoreFileControl extends ContainerRuns {
                 """);
         CommandResult ended = test("--system", file.toString(), "--nodes", "2", "--faults", "partition", "--seed", "1");
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains("The answer came from n");
+        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains(" came from or through n");
     }
 
     @Test
