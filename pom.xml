@@ -37,6 +37,7 @@
     <!-- The newest, because Maven may choose it in place of a user's, and new annotations fit every Jackson. -->
     <jackson-annotations.version>2.23</jackson-annotations.version>
     <docker-java.version>3.4.2</docker-java.version>
+    <snakeyaml.version>2.3</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -407,6 +408,10 @@
                   <relocation>
                     <pattern>com.google.thirdparty</pattern>
                     <shadedPattern>ordeal.shaded.guava.thirdparty</shadedPattern>
+                  </relocation>
+                  <relocation>
+                    <pattern>org.yaml.snakeyaml</pattern>
+                    <shadedPattern>ordeal.shaded.snakeyaml</shadedPattern>
                   </relocation>
                   <relocation>
                     <pattern>^META-INF/([\w-]*(LICENSE|NOTICE))$</pattern>

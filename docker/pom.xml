@@ -30,6 +30,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.github.docker-java</groupId>
       <artifactId>docker-java-api</artifactId>
       <version>${docker-java.version}</version>
@@ -107,6 +113,7 @@
               <include>com.github.docker-java:docker-java-core</include>
               <include>com.google.guava:guava</include>
               <include>com.google.guava:failureaccess</include>
+              <include>org.yaml:snakeyaml</include>
             </includes>
           </artifactSet>
           <filters>
@@ -126,6 +133,12 @@
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/services/*</exclude>
                 <exclude>META-INF/proguard/*</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>org.yaml:snakeyaml</artifact>
+              <excludes>
+                <exclude>META-INF/**</exclude>
               </excludes>
             </filter>
           </filters>

@@ -7,11 +7,9 @@ import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.engine.EngineAddress;
 import io.ordeal.docker.system.ImageSource;
-import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -36,9 +34,9 @@ public final class OtherImages {
                     }
                     return name;
                 }
-                case ImageSource.Folder(Path path, String image) -> {
-                    build(engine, path, image, progress);
-                    return image;
+                case ImageSource.Folder folder -> {
+                    build(engine, folder, progress);
+                    return folder.image();
                 }
             }
         } catch (IOException e) {
@@ -90,25 +88,28 @@ public final class OtherImages {
     }
 
     /** The engine has what did not change since the last build. */
-    private static void build(Engine engine, Path folder, String image, Consumer<String> progress) throws IOException {
-        Path dockerfile = folder.resolve("Dockerfile");
-        if (!Files.isRegularFile(dockerfile)) {
-            throw new DockerProblem("There is no Dockerfile in %s. Name its folder, or the image.".formatted(folder));
-        }
+    private static void build(Engine engine, ImageSource.Folder source, Consumer<String> progress) throws IOException {
+        Path folder = source.path();
+        String image = source.image();
+        ImageSource.BuildOptions options = source.options();
+        var context = new BuildContext(folder, options);
         Optional<String> old = engine.imageId(image);
         if (old.isEmpty()) {
             progress.accept("building image " + image);
         }
         var output = new BuildOutput();
-        try {
+        try (InputStream archive = context.archive()) {
             var command = engine.client()
-                    .buildImageCmd(new BuildContext(folder))
+                    .buildImageCmd(archive)
+                    .withDockerfilePath(context.dockerfileName())
                     .withRemove(true)
                     .withForcerm(true)
-                    .withBuildAuthConfigs(
-                            engine.credentials(Files.readString(dockerfile, StandardCharsets.ISO_8859_1), progress))
+                    .withBuildAuthConfigs(engine.credentials(context.dockerfile(), progress))
                     .withTags(Set.of(image));
             engine.buildArguments().forEach(command::withBuildArg);
+            options.arguments().forEach(command::withBuildArg);
+            options.target().ifPresent(command::withTarget);
+            options.network().ifPresent(command::withNetworkMode);
             command.exec(output).awaitImageId();
         } catch (RuntimeException e) {
             throw new DockerProblem(
@@ -117,21 +118,6 @@ public final class OtherImages {
                     e);
         }
         old.filter(id -> !engine.imageId(image).equals(old)).ifPresent(id -> remove(engine, id));
-    }
-
-    /** The folder of a Dockerfile without those of recorded runs, which each run changes, also while another one builds its image. */
-    private static final class BuildContext extends File {
-
-        private static final long serialVersionUID = 1;
-
-        BuildContext(Path folder) {
-            super(folder.toString());
-        }
-
-        @Override
-        public File[] listFiles() {
-            return super.listFiles(file -> !Files.isSymbolicLink(file.toPath().resolve("latest")));
-        }
     }
 
     private static void remove(Engine engine, String id) {

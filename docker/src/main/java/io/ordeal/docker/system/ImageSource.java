@@ -1,6 +1,10 @@
 package io.ordeal.docker.system;
 
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /** Where an image comes from that others have made. */
 public sealed interface ImageSource {
@@ -13,5 +17,42 @@ public sealed interface ImageSource {
      *
      * @param image name for what is built from it, with a tag
      */
-    record Folder(Path path, String image) implements ImageSource {}
+    record Folder(Path path, String image, BuildOptions options) implements ImageSource {
+
+        public Folder(Path path, String image) {
+            this(path, image, BuildOptions.DEFAULT);
+        }
+
+        /** Returns a folder whose image has a name of Ordeal's own, which differs for other paths and options. */
+        public static Folder of(Path path, BuildOptions options) {
+            String word = String.valueOf(path.getFileName())
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[^a-z0-9]+", "-")
+                    .replaceAll("^-|-$", "");
+            String identity = path + (options.equals(BuildOptions.DEFAULT) ? "" : options.toString());
+            return new Folder(
+                    path,
+                    "ordeal/own-%s:%08x".formatted(word.isEmpty() ? "image" : word, identity.hashCode()),
+                    options);
+        }
+    }
+
+    /**
+     * How an image is built from a folder.
+     *
+     * @param dockerfile its path, relative to the folder
+     * @param text of the Dockerfile, instead of that file
+     * @param target the stage to build; empty for the last one
+     * @param network in which the steps run, such as {@code host}
+     */
+    record BuildOptions(
+            String dockerfile,
+            Optional<String> text,
+            SortedMap<String, String> arguments,
+            Optional<String> target,
+            Optional<String> network) {
+
+        public static final BuildOptions DEFAULT = new BuildOptions(
+                "Dockerfile", Optional.empty(), Collections.emptySortedMap(), Optional.empty(), Optional.empty());
+    }
 }
