@@ -34,6 +34,9 @@ final class OperationColumns {
     /** Longer values and errors are cut off. */
     private static final int MAX_TEXT_LENGTH = 160;
 
+    /** What stands before the name of a node if only its client is known to have got the answer. */
+    static final String CLIENT_OF = "client of ";
+
     private static final int CONTINUES = 1 << 7;
 
     private final History history;
@@ -73,7 +76,7 @@ final class OperationColumns {
         all.column(operation ->
                 keyed ? key(operation).map(key -> number(all.keys, key)).orElse(0) : 0);
         all.column(operation -> all.responder(operation)
-                .map(node -> number(all.nodes, cut(node.wasReached() ? node.node() : "client of " + node.node())))
+                .map(node -> number(all.nodes, cut(node.wasReached() ? node.node() : CLIENT_OF + node.node())))
                 .orElse(0));
         all.column(operation -> all.responder(operation)
                 .map(Responder::term)
@@ -187,6 +190,11 @@ final class OperationColumns {
     /** Returns the names of the keys, in the order of their numbers. */
     Set<String> keys() {
         return keys.keySet();
+    }
+
+    /** Returns the names of the nodes and their clients, in the order of their numbers. */
+    Set<String> nodes() {
+        return nodes.keySet();
     }
 
     /** Adds what the numbers in the columns stand for. */

@@ -1,5 +1,10 @@
 package io.ordeal.harness.report;
 
+import java.time.Instant;
+import io.ordeal.histories.op.Responder;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.events.ClockHistory;
@@ -28,6 +33,15 @@ final class PageData {
     /** The operations that a violation is about, by the numbers of their first events. */
     private record Cited(long culprit, List<Long> cited, List<Long> core) {}
 
+    /**
+     * What a name in the column of nodes stands for.
+     *
+     * @param role empty if the node has none
+     * @param isClient whether it is the client of the node
+     */
+    private record Row(String node, String role, boolean isClient) {}
+
+    private final Roles roles;
     private final History history;
     private final RunResults results;
     private final ReportTime time;
@@ -45,7 +59,8 @@ final class PageData {
             List<ReportedViolation> violations,
             boolean keyed,
             List<Workload> workloads,
-            List<String> nodes) {
+            List<String> nodes, Roles roles) {
+this.roles = roles;
         this.history = results.history();
         this.violations = violations;
         this.workloads = workloads;
@@ -65,6 +80,10 @@ final class PageData {
         operations.putDictionaries(data);
         data.put("workloads", workloads.stream().map(Workload::name).toList());
         data.put("workloadOfKey", operations.keys().stream().map(this::workload).toList());
+data.put("rows", operations.nodes().stream().map(this::row).toList());
+data.put("roles", roles.all().stream().map(Role::name).toList());
+data.put("direct", history.operations().stream().flatMap(operation -> history.responder(operation).stream()).allMatch(Responder::isKnown));
+results.nodeEvents().began().map(Instant::toEpochMilli).ifPresent(millis -> data.put("began", millis));
         data.put("count", history.operations().size());
         data.put("timed", time.timed());
         data.put("end", time.end());
@@ -83,6 +102,12 @@ final class PageData {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the data of the report cannot be written as JSON", e);
         }
+    }
+
+    private Row row(String name) {
+        boolean isClient = name.startsWith(OperationColumns.CLIENT_OF) && !name.equals(OperationColumns.CLIENT_OF);
+        String node = isClient ? name.substring(OperationColumns.CLIENT_OF.length()) : name;
+        return new Row(node, roles.roleOf(new NodeName(node)).map(Role::name).orElse(""), isClient);
     }
 
     /** Returns the number of the workload that a key belongs to, from 1 on; 0 if that is not known. */

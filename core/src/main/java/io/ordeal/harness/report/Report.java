@@ -1,5 +1,6 @@
 package io.ordeal.harness.report;
 
+import io.ordeal.nemesis.topology.Roles;
 import static io.ordeal.harness.report.Markup.head;
 import static io.ordeal.harness.report.Markup.row;
 import static io.ordeal.harness.report.Markup.text;
@@ -64,7 +65,7 @@ public final class Report {
         List<Workload> workloads = Workloads.parts(plan);
         List<String> nodes = plan.members().stream().map(NodeName::value).toList();
         return report.page(
-                new PageData(results, report.violations, true, workloads, nodes),
+                new PageData(results, report.violations, true, workloads, nodes, plan.roles()),
                 RunSection.commands(plan, results.verdict(), folder),
                 FaultTable.html(results)
                         + CrashPointTable.html(results.crashPoints())
@@ -84,7 +85,7 @@ public final class Report {
     public static String html(String name, String command, RunResults results, boolean keyed) {
         var report = new Report(name, results, keyed);
         return report.page(
-                new PageData(results, report.violations, keyed, List.of(), List.of()),
+                new PageData(results, report.violations, keyed, List.of(), List.of(), Roles.NONE),
                 """
                         <h2>Check it again</h2>
                         <div class="command"><pre>%s</pre><button type="button" class="copy">Copy</button></div>

@@ -1,5 +1,7 @@
 package io.ordeal.harness.report;
 
+import java.time.temporal.ChronoUnit;
+import io.ordeal.nemesis.topology.Roles;
 import static io.ordeal.harness.report.Markup.text;
 
 import io.ordeal.harness.plan.Count;
@@ -72,7 +74,7 @@ final class RunSection {
                 <div class="card"><dl>
                 <dt>date</dt><dd><time>%s</time></dd>
                 <dt>version</dt><dd>%s</dd>
-                <dt>system</dt><dd>%s, %s, %s</dd>
+                <dt>system</dt><dd>%s, %s, %s</dd>%s
                 <dt>workload</dt><dd>%s on %s, %s reads%s</dd>
                 <dt>load</dt><dd>%s</dd>
                 <dt>limits</dt><dd>%s s of operations under faults, each with a timeout of %s s; recovery within %s s</dd>
@@ -84,6 +86,7 @@ final class RunSection {
                         text(plan.system()),
                         Count.of(plan.nodes(), "node"),
                         plan.cluster() == ClusterKind.SIM ? "simulated" : "in containers of " + text(plan.image()),
+rolesAndTimes(plan, results),
                         text(plan.workload()),
                         Count.of(plan.keys(), "key"),
                         plan.reads() == Reads.QUORUM ? "linearizable" : "local",
@@ -94,6 +97,21 @@ final class RunSection {
                         plan.recoveryLimit().toMillis() / 1000.0,
                         plan.seed(),
                         text(PlanJson.write(plan)));
+    }
+
+    /** Returns the entries that only some runs have. */
+    private static String rolesAndTimes(TestPlan plan, RunResults results) {
+        var entries = new StringBuilder();
+        Roles roles = plan.roles();
+        roles.all().forEach(role -> entries.append("\n<dt>role</dt><dd>%s: needs %s of %s%s%s</dd>".formatted(
+                text(role.name()), role.needs(), Count.of(role.nodes().size(), "node"),
+                roles.servingAmong(role.nodes()).isEmpty() ? "" : ", serves clients",
+                roles.spared().containsAll(role.nodes()) ? ", spared" : "")));
+        if (plan.failover().isPositive()) {
+            entries.append("\n<dt>failover</dt><dd>within %s s</dd>".formatted(plan.failover().toMillis() / 1000.0));
+        }
+        results.nodeEvents().began().ifPresent(began -> entries.append("\n<dt>began</dt><dd>%s</dd>".formatted(began.truncatedTo(ChronoUnit.MILLIS))));
+        return entries.toString();
     }
 
     /** Returns the requested and the reached rate of the operations under faults. */

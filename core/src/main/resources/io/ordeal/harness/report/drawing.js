@@ -189,16 +189,32 @@ function emphasise(g, timeline, i, colour) {
   g.lineWidth = 1;
 }
 
+/** Leaves out the middle of a name that is too long, since its end tells the nodes of a role apart. */
+function shortened(name, fits) {
+  const end = Math.floor(fits / 2);
+  return name.length <= fits ? name : name.slice(0, fits - end - 1) + "…" + name.slice(-end);
+}
+
 /** Names the rows, in the margin. */
 function drawNames(g, timeline) {
   const { run, colours, lanes, laneTop, inView, lane: height } = timeline;
   g.font = "12px " + FONT;
-  g.textAlign = "right";
   g.fillStyle = colours.soft;
+  const fits = Math.floor((timeline.left - 12) / (g.measureText("0").width || 7));
   const write = (text, y) => g.fillText(text, timeline.left - 8, y);
+  g.textAlign = "left";
+  for (const { heading, y } of timeline.roleRows) {
+    g.fillStyle = colours.line;
+    g.fillRect(0, y, timeline.axis.right, 1);
+    g.fillStyle = colours.soft;
+    if (heading) g.fillText(shortened(heading, fits), 4, y + NODE_ROW / 2 + 1);
+  }
+  g.textAlign = "right";
   if (timeline.faults.count) write("faults", OVERVIEW + AXIS + FAULT_ROW / 2);
-  g.fillStyle = colours.ink;
-  timeline.nodeRows.forEach(row => write(row.name, row.y + NODE_ROW / 2));
+  for (const row of timeline.nodeRows) {
+    g.fillStyle = row.isClient ? colours.soft : colours.ink;
+    write(row.name === "no node" ? row.name : shortened(row.name, fits), row.y + NODE_ROW / 2);
+  }
   if (timeline.byNode || height < 12) return;
   g.fillStyle = colours.soft;
   const names = lanes.groups.map(group => group.name);

@@ -165,8 +165,9 @@ function facts(run, i) {
     ["operation", `process ${operations.processName(i)}: ${operations.label(i)}${key && " of " + key}`],
     ["outcome", `${KINDS[operations.kind[i]]}, ${took}${operations.error[i] ? ": " + run.texts[operations.error[i] - 1] : ""}`],
     ["time", `${timeText(run, from, 1)} to ${timeText(run, until, 1)}`],
+    ["time of day", run.began ? new Date(run.began + from / 1000).toISOString().slice(11, 23) + " UTC" : ""],
     ["events", operations.event[i] + (operations.isOpen(i) ? "" : " and " + (operations.event[i] + operations.events[i]))],
-    ["answered by", operations.nodeName(i) + (operations.term[i] ? ` in term ${operations.term[i]}` : "")],
+    [run.direct ? "answered by" : "answered through", operations.nodeName(i) + (operations.term[i] ? ` in term ${operations.term[i]}` : "")],
     ["it had logged", run.log.filter(entry => entry.node === operations.nodeName(i) && entry.at <= until).slice(-3)
       .map(entry => `${entry.text} (${timeText(run, entry.at)})`).join("; ")],
     ["active faults", run.faults.length ? inForce.join("; ") || "none" : ""],

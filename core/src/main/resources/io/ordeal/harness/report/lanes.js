@@ -75,9 +75,12 @@ function lanesByProcess(run, shown, lane) {
   return { shown, lane, groups: order.map((own, i) => ({ name: first[own], first: i, lanes: 1 })), count: order.length };
 }
 
-/** Returns names in the order n1, n2, n10. */
-function sortedNames(names) {
-  return [...names].sort(new Intl.Collator("en", { numeric: true }).compare);
+/** Returns the nodes by role and in the order n1, n2, n10, each followed by its clients. */
+function sortedNodes(run) {
+  const { compare } = new Intl.Collator("en", { numeric: true }), place = role => role ? run.roles.indexOf(role) : run.roles.length;
+  const rows = run.rows.map((row, i) => ({ ...row, name: run.nodes[i], number: i + 1 }))
+    .sort((a, b) => place(a.role) - place(b.role) || compare(a.node, b.node) || a.isClient - b.isClient);
+  return rows.map((row, i) => ({ ...row, startsRole: run.roles.length > 0 && row.role !== rows[i - 1]?.role }));
 }
 
 /** Returns for each lane when its last bar ends, before there are any. */
@@ -96,15 +99,15 @@ function lanesByNode(run, shown, lane) {
     lane[i] = free;
     if (free === own.length - 1) (ends[node[i]] = emptyLanes(2 * own.length)).set(own);
   }
-  const names = sortedNames(run.nodes).map(name => ({ name, node: run.nodes.indexOf(name) + 1 }));
+  const least = run.roles.length || run.rows.some(row => row.isClient) ? 0 : 1;
   const groups = [], first = new Int32Array(ends.length);
   let total = 0;
-  for (const { name, node: number } of [...names, { name: "no node", node: 0 }]) {
-    const lanes = ends[number].indexOf(-1);
-    if (lanes === 0 && number === 0) continue;
+  for (const row of [...sortedNodes(run), { name: "no node", number: 0, startsRole: run.roles.length > 0 }]) {
+    const { number } = row, used = ends[number].indexOf(-1), lanes = Math.max(least, used);
+    if (used === 0 && (number === 0 || row.isClient)) continue;
     first[number] = total;
-    groups.push({ name, first: total, lanes: Math.max(1, lanes) });
-    total += Math.max(1, lanes);
+    groups.push({ ...row, first: total, lanes });
+    total += lanes;
   }
   for (let j = 0; j < shown.length; j++) lane[shown[j]] += first[node[shown[j]]];
   return { shown, lane, groups, count: total };

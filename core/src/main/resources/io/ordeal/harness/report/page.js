@@ -46,6 +46,7 @@ async function start() {
     timeline.filter.key = run.operations.key[violation.culprit] || null;
     timeline.showViolation();
   }
+  if (!run.direct) box.querySelectorAll(".answered").forEach(label => { label.textContent = "answered through"; });
   showLegend(run, box.querySelector(".nodes"));
   box.querySelector("[data-key=v]").hidden = !violation;
   connectFilters(timeline, box);

@@ -93,21 +93,39 @@ class Timeline {
     this.faults = faults;
   }
 
+  /** Returns the width of the names of the rows. Long names get up to a third of the drawing. */
+  margin() {
+    const g = this.canvas.getContext("2d"), width = this.canvas.clientWidth;
+    g.font = "12px " + FONT;
+    const longest = this.run.nodes.reduce((most, name) => Math.max(most, g.measureText(name).width), 0);
+    return Math.max(width < 600 ? 60 : 76, Math.ceil(Math.min(longest + 14, width / 3)));
+  }
+
   layOut() {
     this.lanes = lanesOf(this.run, this.filter, this.byNode);
     this.colours = palette();
-    this.left = this.canvas.clientWidth < 600 ? 60 : 76;
+    this.left = this.margin();
     const heads = this.byNode ? this.lanes.groups.length : this.run.nodes.length;
     this.lane = Math.max(3, Math.min(TALLEST_LANE, Math.floor(MOST_LANES_HEIGHT / Math.max(1, this.lanes.count))));
     let y = OVERVIEW + AXIS + this.faults.count * FAULT_ROW + GAP;
     this.nodeRows = [];
+    this.roleRows = [];
+    const addNode = ({ name, role, startsRole, isClient, lanes }) => {
+      if (startsRole) {
+        const heading = role && role !== name ? role : "";
+        this.roleRows.push({ heading, y });
+        y += heading ? NODE_ROW : 4;
+      }
+      this.nodeRows.push({ name, isClient, y });
+      y += isClient ? Math.max(0, NODE_ROW - lanes * this.lane) : NODE_ROW;
+    };
     if (!this.byNode) {
-      sortedNames(this.run.nodes).forEach(name => { this.nodeRows.push({ name, y }); y += NODE_ROW; });
+      sortedNodes(this.run).filter(row => !row.isClient).forEach(addNode);
       y += heads ? GAP : 0;
     }
     this.laneTop = new Float64Array(this.lanes.count);
     for (const group of this.lanes.groups) {
-      if (this.byNode) { this.nodeRows.push({ name: group.name, y }); y += NODE_ROW; }
+      if (this.byNode) addNode(group);
       for (let j = 0; j < group.lanes; j++, y += this.lane) this.laneTop[group.first + j] = y;
       if (this.byNode) y += 4;
     }
@@ -160,6 +178,7 @@ class Timeline {
     const around = ({ from, until }) => from - slack <= time && until + slack >= time;
     if (i >= 0) return `process ${run.operations.processName(i)}: ${run.operations.label(i)}, ${KINDS[run.operations.kind[i]]}`;
     const row = this.nodeRows.find(row => y >= row.y && y < row.y + NODE_ROW);
+    if (row && x < this.left) return row.name;
     if (row) {
       const entries = (this.logged.get(row.name) ?? []).filter(({ at }) => Math.abs(at - time) < slack);
       const leads = run.leaders.filter(leader => leader.node === row.name && around(leader)).map(({ term }) => `leader in term ${term}`);

@@ -1,0 +1,99 @@
+package io.ordeal.harness.verdict;
+
+import static io.ordeal.harness.verdict.ServiceHistory.finding;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.EndedNode;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Three gateways serve clients, and need the only filer and two of three volumes. */
+class ServiceByRoleTest {
+
+    private static final Roles ROLES = Roles.of(List.of(
+                    Role.of("gateway", Stream.of("n1", "n2", "n3").map(NodeName::new).toList()),
+                    Role.of("filer", 1),
+                    Role.of("volume", 3)))
+            .withServing(List.of("gateway"));
+
+    private static TestPlan.Builder plan() {
+        return ServiceHistory.plan(30).system("store.yaml", "port: 1").roles(ROLES);
+    }
+
+    /** A node is down from 2 s to 25 s, and the first {@code silent} clients are not served meanwhile. */
+    private static ServiceHistory down(String fault, String node, int silent) {
+        return outage(silent).nemesis(fault, node, 2, 2.1, "gone, exit code 137").nemesis("start", node, 25, 25.4, "answers after 300 ms");
+    }
+
+    private static ServiceHistory outage(int silent) {
+        var history = new ServiceHistory().allServed(0, 2).allServed(26, 30).healed(30).allServed(30.1, 30.2);
+        for (int client = 0; client < 3; client++) {
+            var _ = client < silent ? history.refused(client, 2.1, 26) : history.served(client, 2.1, 26);
+        }
+        return history;
+    }
+
+    @Test
+    void storeNeedNotServeWithoutItsOnlyFiler() {
+        RunResults results = down("kill one", "filer", 3).judged(plan());
+
+        assertThat(results.outages()).isEmpty();
+        assertThat(finding(results, "availability").summary()).startsWith("availability was not judged: there was no time of 15 s");
+    }
+
+    @Test
+    void outageNamesItsLimitAndHowToChangeIt() {
+        Finding found = finding(down("kill one", "volume-1", 3).judged(plan()), "availability");
+
+        assertThat(found.decides(Verdict.INVALID)).isTrue();
+        assertThat(found.summary())
+                .startsWith("all reads failed from 2.1")
+                .contains("The limit for a failover is 15 s", "`failover:`", "more nodes of volume, set `needs:`");
+        assertThat(finding(down("kill one", "volume-1", 3).judged(plan().system("a.BTest#c")), "availability").summary())
+                .contains("failover(Duration)", "needs(role, n)");
+    }
+
+    @Test
+    void failoverAndNeedsChangeWhatIsRequired() {
+        ServiceHistory history = down("kill one", "volume-1", 3);
+
+        assertThat(history.judged(plan().failover(Duration.ofSeconds(24))).outages()).isEmpty();
+        assertThat(history.judged(plan().failover(Duration.ofSeconds(20))).outages()).singleElement().asString().contains("failover is 20 s");
+        assertThat(history.judged(plan().roles(ROLES.withNeed("volume", 3))).outages()).isEmpty();
+    }
+
+    @Test
+    void oneLostNodeExcusesOneGateway() {
+        RunResults one = down("kill one", "volume-1", 1).judged(plan());
+
+        assertThat(finding(one, "availability").required()).isFalse();
+        assertThat(one.outages()).singleElement().asString().endsWith("may depend on volume-1");
+        assertThat(down("kill one", "volume-1", 2).judged(plan()).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void validRunSaysWhatNoFaultHasTested() {
+        List<Finding> unaimed = UntestedParts.findings(plan().build(), down("kill one", "volume-1", 0).judged(plan()).windows());
+        List<Finding> aimed = UntestedParts.findings(plan().build(), down("kill leader", "volume-1", 0).judged(plan()).windows());
+
+        assertThat(unaimed).noneMatch(Finding::required).map(Finding::checker).containsExactly("leader", "roles");
+        assertThat(aimed).singleElement().extracting(Finding::summary).asString().startsWith("no fault took effect on the roles gateway, filer;");
+        assertThat(UntestedParts.withoutClient(plan().concurrency(2).build())).isEqualTo("; n3 had no client: that takes 3 clients (--concurrency)");
+    }
+
+    @Test
+    void jobThatEndsWithCodeZeroIsNoFailedRestart() {
+        Map<String, Object> ended = new EndedNode(new NodeName("filer"), 0, EndedNode.Restart.ENDED, List.of()).value();
+        Finding found = finding(outage(0).note(31, "ended", ended).judged(plan()), "restart");
+
+        assertThat(found.required()).isFalse();
+        assertThat(found.summary()).contains("`once:`");
+    }
+}
