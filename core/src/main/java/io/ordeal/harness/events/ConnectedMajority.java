@@ -1,6 +1,5 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
@@ -20,7 +19,7 @@ public record ConnectedMajority(long from, long until) {
     public static List<ConnectedMajority> in(History history, Collection<NodeName> members, Roles roles) {
         var faults = new NodeFaults(members, roles);
         var intervals = new ArrayList<>(List.of(new ConnectedMajority(0, Long.MAX_VALUE)));
-        NemesisEvent.forEach(history.events(), (event, time) -> {
+        NodeFaults.forEachChange(history, (event, time) -> {
             faults.add(event);
             boolean was = intervals.getLast().until() == Long.MAX_VALUE;
             if (was != faults.hasConnectedMajority()) {

@@ -54,7 +54,7 @@ public record MajoritySide(
      */
     public static List<MajoritySide> in(History history, Collection<NodeName> members, Roles roles) {
         var timeline = new Timeline(new NodeFaults(members, roles));
-        NemesisEvent.forEach(history.events(), timeline::add);
+        NodeFaults.forEachChange(history, timeline::add);
         timeline.close(
                 history.events().isEmpty() ? 0 : history.events().getLast().time());
         return List.copyOf(timeline.sides);

@@ -1,5 +1,13 @@
 package io.ordeal.harness.events;
 
+import java.util.function.ObjLongConsumer;
+import java.util.Map;
+import java.util.ArrayList;
+import io.ordeal.nemesis.fault.Target;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.History;
+import io.ordeal.harness.run.FaultTargets;
+import io.ordeal.harness.run.ExitedNode;
 import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.harness.run.NemesisEvent;
@@ -50,6 +58,24 @@ final class NodeFaults {
     NodeFaults(Collection<NodeName> members, Roles roles) {
         this.quorum = new Quorum(roles);
         this.members = new TreeSet<>(members);
+    }
+
+    /** Passes on the entries of the nemesis. A supervised node that ended by itself counts as killed since it was last seen running. */
+    static void forEachChange(History history, ObjLongConsumer<NemesisEvent> action) {
+        var changes = new ArrayList<Map.Entry<Long, NemesisEvent>>();
+        for (Event event : history.events()) {
+            if (event instanceof Event.Disturbance entry) {
+                NemesisEvent.of(entry).ifPresent(seen -> changes.add(Map.entry(entry.time(), seen)));
+                ExitedNode.of(entry).ifPresent(exited -> changes.add(Map.entry(exited.since(), kill(exited.node()))));
+            }
+        }
+        changes.sort(Map.Entry.comparingByKey());
+        changes.forEach(change -> action.accept(change.getValue(), change.getKey()));
+    }
+
+    private static NemesisEvent kill(NodeName node) {
+        var kill = new Fault.Kill(Target.of(node));
+        return new NemesisEvent(kill, FaultTargets.read(kill, node.value()), Optional.empty(), Optional.empty());
     }
 
     private SortedSet<NodeName> harmed(String kind) {

@@ -1,6 +1,5 @@
 package io.ordeal.harness.events;
 
-import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
@@ -98,7 +97,7 @@ public final class SteadyMajority {
         var faults = new NodeFaults(members, roles);
         var states = new ArrayList<State>();
         states.add(new State(0, new TreeSet<>(members), faults.healthy(), Grudge.NONE));
-        NemesisEvent.forEach(history.events(), (event, time) -> {
+        NodeFaults.forEachChange(history, (event, time) -> {
             faults.add(event);
             states.add(new State(time, new TreeSet<>(faults.members()), faults.healthy(), faults.cutLinks()));
         });

@@ -236,9 +236,7 @@ public final class RunExecution {
             if (plan.cluster() != ClusterKind.SIM) { // A simulated run can be repeated.
                 files.writeSoon(open.cluster().timeline());
             }
-            if (drawn) {
-                redraw(open.cluster());
-            }
+fit(open.cluster());
             TestRun.perform(
                     plan,
                     workload,
@@ -256,8 +254,9 @@ public final class RunExecution {
         violations = List.copyOf(found.get());
     }
 
-    private void redraw(Cluster cluster) {
-        TestPlan supported = SupportedFaults.redrawn(plan, cluster::refusal, leftOut::add);
+    private void fit(Cluster cluster) {
+        TestPlan fitted = SupportedFaults.fitted(plan, drawn, cluster.nodes(), listener::onProgress);
+        TestPlan supported = drawn ? SupportedFaults.redrawn(fitted, cluster::refusal, leftOut::add) : fitted;
         if (!supported.equals(plan)) {
             plan = supported;
             leftOut.forEach(listener::onProgress);

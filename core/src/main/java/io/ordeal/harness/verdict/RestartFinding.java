@@ -1,5 +1,9 @@
 package io.ordeal.harness.verdict;
 
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import io.ordeal.histories.op.Event;
+import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
@@ -20,7 +24,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 
-/** Judges a node whose process had ended by itself when the run was over. */
+/** Judges a node whose process ended by itself. */
 final class RestartFinding {
 
     static final String NAME = "restart";
@@ -71,9 +75,23 @@ final class RestartFinding {
 
     /** Returns a finding for each such node. */
     static List<Finding> findings(TestPlan plan, History history) {
-        return EndedNode.in(history.events()).stream()
-                .map(ended -> new RestartFinding(plan, history, ended).finding())
+        return Stream.concat(EndedNode.in(history.events()).stream()
+                .map(ended -> new RestartFinding(plan, history, ended).finding()), supervised(history))
                 .toList();
+    }
+
+    /** Returns a note for each supervised node that ended during the run. */
+    private static Stream<Finding> supervised(History history) {
+        var exits = new TreeMap<NodeName, List<ExitedNode>>();
+        for (Event event : history.events()) {
+            if (event instanceof Event.Disturbance entry) {
+                ExitedNode.of(entry).ifPresent(exit -> exits.computeIfAbsent(exit.node(), _ -> new ArrayList<>()).add(exit));
+            }
+        }
+        return exits.values().stream()
+                .map(own -> "%s ended by itself %s after %s, with exit code %s; the time until Ordeal started it again counts as a fault; see nodes/%s/server.log"
+                        .formatted(own.getFirst().node(), own.size() == 1 ? "once," : own.size() + " times, first", OperationTime.seconds(own.getFirst().since()), own.getFirst().exitCode(), own.getFirst().node()))
+                .map(summary -> new Finding(NAME, Verdict.UNKNOWN, summary).notRequired());
     }
 
     /**

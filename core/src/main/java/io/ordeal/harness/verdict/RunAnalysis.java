@@ -93,14 +93,8 @@ public final class RunAnalysis {
         (phases.failedFast() ? damage.findingSoFar() : damage.finding()).ifPresent(findings::add);
         CrashPointFinding.addTo(findings, plan, history);
         KillFinding.of(plan, history).ifPresent(findings::add);
-        findings.addAll(service(
-                plan,
-                history,
-                phases,
-                recovery,
-                overload,
-                damage,
-                stats.getLast().ok() > 0));
+        boolean hasServed = stats.getLast().ok() > 0;
+        findings.addAll(service(plan, history, phases, recovery, overload, damage, hasServed));
         MemberFinding.adjust(findings, history);
         findings.addAll(inside.findings(windows));
         if (phases.failedFast()) {

@@ -128,6 +128,20 @@ class BlockingClientsTest {
     }
 
     @Test
+    void expectedRefusalIsNoFailureOnceItsFunctionHasWorked() {
+        var calls = new AtomicInteger();
+        BlockingClients<String> clients = clients(() -> {
+            if (calls.getAndIncrement() == 0) {
+                throw new ConnectException("expected");
+            }
+        });
+        end(clients, WRITE);
+        assertThat(clients.firstFailure()).containsInstanceOf(ConnectException.class);
+        end(clients, WRITE);
+        assertThat(clients.firstFailure()).isEmpty();
+    }
+
+    @Test
     void writeThatThrowsMayHaveHadAnEffect() {
         assertThat(end(
                         clients(() -> {

@@ -1,5 +1,6 @@
 package io.ordeal.harness.verdict;
 
+import io.ordeal.harness.run.ExitedNode;
 import static io.ordeal.harness.verdict.ServiceHistory.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,6 +87,17 @@ class ServiceByRoleTest {
         assertThat(unaimed).noneMatch(Finding::required).map(Finding::checker).containsExactly("leader", "roles");
         assertThat(aimed).singleElement().extracting(Finding::summary).asString().startsWith("no fault took effect on the roles gateway, filer;");
         assertThat(UntestedParts.withoutClient(plan().concurrency(2).build())).isEqualTo("; n3 had no client: that takes 3 clients (--concurrency)");
+    }
+
+    @Test
+    void storeIsNotBlamedWhileOrdealHoldsASupervisedNodeDown() {
+        var exited = new ExitedNode(new NodeName("filer"), 1, 1_500_000_000L);
+        TestPlan.Builder plan = plan().roles(ROLES.withSupervised(List.of("filer")));
+        RunResults results = outage(3).note(20, "exited", exited.value()).nemesis("start", "filer", 25, 25.4, "answers after 300 ms").judged(plan);
+
+        assertThat(outage(3).judged(plan).outages()).isNotEmpty();
+        assertThat(results.outages()).isEmpty();
+        assertThat(results.endedNodes()).singleElement().asString().startsWith("filer ended by itself once, after 1.500 s");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ordeal.harness.cli.console;
 
+import java.util.stream.Collectors;
 import io.ordeal.harness.explain.Explanation;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
@@ -35,7 +36,11 @@ public final class RunSummary {
         };
         String system = plan.system().equals(TestPlan.DEFAULT_SYSTEM) ? "" : " of " + plan.system();
         return "%s%s · %s · %s%s, %s"
-                .formatted(plan.workload(), reads, faults, Count.of(plan.nodes(), "node"), system, where);
+                .formatted(plan.workload(), reads, faults, Count.of(plan.nodes(), "node") + roles(plan), system, where);
+    }
+
+    private static String roles(TestPlan plan) {
+        return plan.roles().all().isEmpty() ? "" : plan.roles().all().stream().map(role -> role.nodes().size() + " " + role.name()).collect(Collectors.joining(", ", " (", ")"));
     }
 
     /** A series prints only the title, so that it has to say what kills can lose. */
