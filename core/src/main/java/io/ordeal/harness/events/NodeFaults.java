@@ -1,27 +1,27 @@
 package io.ordeal.harness.events;
 
-import java.util.function.ObjLongConsumer;
-import java.util.Map;
-import java.util.ArrayList;
-import io.ordeal.nemesis.fault.Target;
-import io.ordeal.histories.op.Event;
-import io.ordeal.histories.op.History;
-import io.ordeal.harness.run.FaultTargets;
-import io.ordeal.harness.run.ExitedNode;
 import static java.util.stream.Collectors.toCollection;
 
+import io.ordeal.harness.run.ExitedNode;
+import io.ordeal.harness.run.FaultTargets;
 import io.ordeal.harness.run.NemesisEvent;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Grudge;
+import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

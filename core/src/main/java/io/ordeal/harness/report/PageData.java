@@ -1,10 +1,5 @@
 package io.ordeal.harness.report;
 
-import java.time.Instant;
-import io.ordeal.histories.op.Responder;
-import io.ordeal.nemesis.topology.Role;
-import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Roles;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ordeal.harness.events.ClockHistory;
@@ -14,6 +9,11 @@ import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
+import io.ordeal.histories.op.Responder;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,8 +59,9 @@ final class PageData {
             List<ReportedViolation> violations,
             boolean keyed,
             List<Workload> workloads,
-            List<String> nodes, Roles roles) {
-this.roles = roles;
+            List<String> nodes,
+            Roles roles) {
+        this.roles = roles;
         this.history = results.history();
         this.violations = violations;
         this.workloads = workloads;
@@ -80,10 +81,14 @@ this.roles = roles;
         operations.putDictionaries(data);
         data.put("workloads", workloads.stream().map(Workload::name).toList());
         data.put("workloadOfKey", operations.keys().stream().map(this::workload).toList());
-data.put("rows", operations.nodes().stream().map(this::row).toList());
-data.put("roles", roles.all().stream().map(Role::name).toList());
-data.put("direct", history.operations().stream().flatMap(operation -> history.responder(operation).stream()).allMatch(Responder::isKnown));
-results.nodeEvents().began().map(Instant::toEpochMilli).ifPresent(millis -> data.put("began", millis));
+        data.put("rows", operations.nodes().stream().map(this::row).toList());
+        data.put("roles", roles.all().stream().map(Role::name).toList());
+        data.put(
+                "direct",
+                history.operations().stream()
+                        .flatMap(operation -> history.responder(operation).stream())
+                        .allMatch(Responder::isKnown));
+        results.nodeEvents().began().map(Instant::toEpochMilli).ifPresent(millis -> data.put("began", millis));
         data.put("count", history.operations().size());
         data.put("timed", time.timed());
         data.put("end", time.end());

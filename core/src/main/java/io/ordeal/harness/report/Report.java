@@ -1,6 +1,5 @@
 package io.ordeal.harness.report;
 
-import io.ordeal.nemesis.topology.Roles;
 import static io.ordeal.harness.report.Markup.head;
 import static io.ordeal.harness.report.Markup.row;
 import static io.ordeal.harness.report.Markup.text;
@@ -17,6 +16,7 @@ import io.ordeal.harness.verdict.Stats;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

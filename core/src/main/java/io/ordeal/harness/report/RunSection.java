@@ -1,7 +1,5 @@
 package io.ordeal.harness.report;
 
-import java.time.temporal.ChronoUnit;
-import io.ordeal.nemesis.topology.Roles;
 import static io.ordeal.harness.report.Markup.text;
 
 import io.ordeal.harness.plan.Count;
@@ -15,10 +13,12 @@ import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.nemesis.topology.Roles;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,7 +86,7 @@ final class RunSection {
                         text(plan.system()),
                         Count.of(plan.nodes(), "node"),
                         plan.cluster() == ClusterKind.SIM ? "simulated" : "in containers of " + text(plan.image()),
-rolesAndTimes(plan, results),
+                        rolesAndTimes(plan, results),
                         text(plan.workload()),
                         Count.of(plan.keys(), "key"),
                         plan.reads() == Reads.QUORUM ? "linearizable" : "local",
@@ -103,14 +103,22 @@ rolesAndTimes(plan, results),
     private static String rolesAndTimes(TestPlan plan, RunResults results) {
         var entries = new StringBuilder();
         Roles roles = plan.roles();
-        roles.all().forEach(role -> entries.append("\n<dt>role</dt><dd>%s: needs %s of %s%s%s</dd>".formatted(
-                text(role.name()), role.needs(), Count.of(role.nodes().size(), "node"),
-                roles.servingAmong(role.nodes()).isEmpty() ? "" : ", serves clients",
-                roles.spared().containsAll(role.nodes()) ? ", spared" : "")));
+        roles.all()
+                .forEach(role -> entries.append("\n<dt>role</dt><dd>%s: needs %s of %s%s%s</dd>"
+                        .formatted(
+                                text(role.name()),
+                                role.needs(),
+                                Count.of(role.nodes().size(), "node"),
+                                roles.servingAmong(role.nodes()).isEmpty() ? "" : ", serves clients",
+                                roles.spared().containsAll(role.nodes()) ? ", spared" : "")));
         if (plan.failover().isPositive()) {
-            entries.append("\n<dt>failover</dt><dd>within %s s</dd>".formatted(plan.failover().toMillis() / 1000.0));
+            entries.append("\n<dt>failover</dt><dd>within %s s</dd>"
+                    .formatted(plan.failover().toMillis() / 1000.0));
         }
-        results.nodeEvents().began().ifPresent(began -> entries.append("\n<dt>began</dt><dd>%s</dd>".formatted(began.truncatedTo(ChronoUnit.MILLIS))));
+        results.nodeEvents()
+                .began()
+                .ifPresent(began ->
+                        entries.append("\n<dt>began</dt><dd>%s</dd>".formatted(began.truncatedTo(ChronoUnit.MILLIS))));
         return entries.toString();
     }
 

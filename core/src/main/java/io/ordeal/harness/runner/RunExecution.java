@@ -236,7 +236,7 @@ public final class RunExecution {
             if (plan.cluster() != ClusterKind.SIM) { // A simulated run can be repeated.
                 files.writeSoon(open.cluster().timeline());
             }
-fit(open.cluster());
+            fit(open.cluster());
             TestRun.perform(
                     plan,
                     workload,

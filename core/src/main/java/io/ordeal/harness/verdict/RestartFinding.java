@@ -1,14 +1,12 @@
 package io.ordeal.harness.verdict;
 
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import io.ordeal.histories.op.Event;
-import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
+import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.histories.audit.OperationTime;
+import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
@@ -22,7 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Judges a node whose process ended by itself. */
 final class RestartFinding {
@@ -75,8 +75,10 @@ final class RestartFinding {
 
     /** Returns a finding for each such node. */
     static List<Finding> findings(TestPlan plan, History history) {
-        return Stream.concat(EndedNode.in(history.events()).stream()
-                .map(ended -> new RestartFinding(plan, history, ended).finding()), supervised(history))
+        return Stream.concat(
+                        EndedNode.in(history.events()).stream()
+                                .map(ended -> new RestartFinding(plan, history, ended).finding()),
+                        supervised(history))
                 .toList();
     }
 
@@ -85,12 +87,20 @@ final class RestartFinding {
         var exits = new TreeMap<NodeName, List<ExitedNode>>();
         for (Event event : history.events()) {
             if (event instanceof Event.Disturbance entry) {
-                ExitedNode.of(entry).ifPresent(exit -> exits.computeIfAbsent(exit.node(), _ -> new ArrayList<>()).add(exit));
+                ExitedNode.of(entry)
+                        .ifPresent(exit -> exits.computeIfAbsent(exit.node(), _ -> new ArrayList<>())
+                                .add(exit));
             }
         }
         return exits.values().stream()
-                .map(own -> "%s ended by itself %s after %s, with exit code %s; the time until Ordeal started it again counts as a fault; see nodes/%s/server.log"
-                        .formatted(own.getFirst().node(), own.size() == 1 ? "once," : own.size() + " times, first", OperationTime.seconds(own.getFirst().since()), own.getFirst().exitCode(), own.getFirst().node()))
+                .map(own ->
+                        "%s ended by itself %s after %s, with exit code %s; the time until Ordeal started it again counts as a fault; see nodes/%s/server.log"
+                                .formatted(
+                                        own.getFirst().node(),
+                                        own.size() == 1 ? "once," : own.size() + " times, first",
+                                        OperationTime.seconds(own.getFirst().since()),
+                                        own.getFirst().exitCode(),
+                                        own.getFirst().node()))
                 .map(summary -> new Finding(NAME, Verdict.UNKNOWN, summary).notRequired());
     }
 

@@ -34,7 +34,11 @@ class QuorumTest {
 
         boolean isEnough(List<NodeName> nodes) {
             return nodes.stream().anyMatch(roles.serving()::contains)
-                    && roles.all().stream().allMatch(role -> role.nodes().stream().filter(nodes::contains).count() >= role.needs());
+                    && roles.all().stream()
+                            .allMatch(role -> role.nodes().stream()
+                                            .filter(nodes::contains)
+                                            .count()
+                                    >= role.needs());
         }
 
         boolean canServe(List<NodeName> nodes) {
@@ -44,13 +48,18 @@ class QuorumTest {
         }
 
         List<List<NodeName>> mustServe() {
-            List<NodeName> up = roles.nodes().stream().filter(node -> !down.contains(node)).toList();
+            List<NodeName> up =
+                    roles.nodes().stream().filter(node -> !down.contains(node)).toList();
             return IntStream.range(1, 1 << up.size())
-                    .mapToObj(bits -> up.stream().filter(node -> (bits >> up.indexOf(node) & 1) == 1).toList())
+                    .mapToObj(bits -> up.stream()
+                            .filter(node -> (bits >> up.indexOf(node) & 1) == 1)
+                            .toList())
                     .filter(this::canServe)
                     .filter(side -> {
-                        List<NodeName> rest = up.stream().filter(node -> !side.contains(node)).toList();
-                        return !isEnough(rest) && rest.stream().noneMatch(one -> side.stream().anyMatch(other -> linked(one, other)));
+                        List<NodeName> rest =
+                                up.stream().filter(node -> !side.contains(node)).toList();
+                        return !isEnough(rest)
+                                && rest.stream().noneMatch(one -> side.stream().anyMatch(other -> linked(one, other)));
                     })
                     .toList();
         }
@@ -59,7 +68,8 @@ class QuorumTest {
     private static Roles roles(SplittableRandom random) {
         var all = new ArrayList<Role>();
         for (String name : List.of("meta", "data", "gate")) {
-            List<NodeName> nodes = Role.of(name, random.nextInt(1, name.equals("gate") ? 3 : 4)).nodes();
+            List<NodeName> nodes = Role.of(name, random.nextInt(1, name.equals("gate") ? 3 : 4))
+                    .nodes();
             all.add(new Role(name, nodes, random.nextInt(nodes.size() + 1)));
         }
         return Roles.of(all).withServing(List.of("gate"));
@@ -67,7 +77,8 @@ class QuorumTest {
 
     private static void add(List<Disturbance> events, long time, String fault, String does) {
         events.add(new Disturbance(events.size(), time, "x", Map.of("fault", fault, "does", does)));
-        events.add(new Disturbance(events.size(), time, "x", Map.of("fault", fault, "does", does, "effect", true, "evidence", Map.of())));
+        events.add(new Disturbance(
+                events.size(), time, "x", Map.of("fault", fault, "does", does, "effect", true, "evidence", Map.of())));
     }
 
     private static State next(State last, SplittableRandom random, List<Disturbance> events, long time) {
@@ -80,14 +91,18 @@ class QuorumTest {
             return new State(last.roles(), down, last.ignores());
         }
         var ignores = new boolean[nodes.size()][nodes.size()];
-        int group = random.nextInt(1 << nodes.size()) & random.nextInt(1 << nodes.size());
+        int half = random.nextInt(1 << nodes.size());
+        int group = half & random.nextInt(1 << nodes.size());
         var lines = new ArrayList<String>();
         for (int a = 0; a < nodes.size(); a++) {
             for (int b = 0; b < nodes.size(); b++) {
                 ignores[a][b] = a != b && ((group >> a & 1) != (group >> b & 1)) != (random.nextInt(40) == 0);
             }
             boolean[] row = ignores[a];
-            String others = IntStream.range(0, row.length).filter(b -> row[b]).mapToObj(b -> nodes.get(b).value()).collect(joining(" "));
+            String others = IntStream.range(0, row.length)
+                    .filter(b -> row[b])
+                    .mapToObj(b -> nodes.get(b).value())
+                    .collect(joining(" "));
             if (!others.isEmpty()) {
                 lines.add(nodes.get(a) + " ignores " + others);
             }
@@ -138,7 +153,8 @@ class QuorumTest {
         add(events, STEP, "partition halves", few + " | " + rest);
         events.add(new Disturbance(events.size(), 2 * STEP, "phase", "recovery"));
 
-        assertThat(at(MajoritySide.in(History.of(events), roles.nodes(), roles), 1)).containsExactly(roles.nodes().subList(10, 99));
+        assertThat(at(MajoritySide.in(History.of(events), roles.nodes(), roles), 1))
+                .containsExactly(roles.nodes().subList(10, 99));
     }
 
     @Test

@@ -30,13 +30,18 @@ class AnswerOriginTest {
         for (Event event : plain.events()) {
             if (event instanceof Completion end && end.f().equals("read")) {
                 Optional<String> answer = Optional.of("HTTP 404 NoSuchBucket");
-                pairing.add(new Completion(end.index(), end.time(), end.process(), end.outcome(), end.f(), end.value(), answer), Optional.of(responder));
+                pairing.add(
+                        new Completion(
+                                end.index(), end.time(), end.process(), end.outcome(), end.f(), end.value(), answer),
+                        Optional.of(responder));
             } else {
                 pairing.add(event);
             }
         }
-        var events = new ClusterEvents(new TreeMap<>(), 0, StateCounts.NONE, Optional.of(Instant.parse("2030-01-01T23:59:59Z")));
-        return Scenario.explain(pairing.history(), events, Checkers.named("linearizable", Checkers.Options.standard()), true)
+        var events = new ClusterEvents(
+                new TreeMap<>(), 0, StateCounts.NONE, Optional.of(Instant.parse("2030-01-01T23:59:59Z")));
+        return Scenario.explain(
+                        pairing.history(), events, Checkers.named("linearizable", Checkers.Options.standard()), true)
                 .getFirst()
                 .sentences();
     }
@@ -44,7 +49,9 @@ class AnswerOriginTest {
     @Test
     void stateOfANodeIsNotBlamedIfOnlyItsClientIsKnown() {
         assertThat(explained(Responder.ofClient("n1")))
-                .contains("The answer came through the client of n1, which may have asked any node.", "Active faults: partition n1 | n2 n3 (since 1.000 s).");
+                .contains(
+                        "The answer came through the client of n1, which may have asked any node.",
+                        "Active faults: partition n1 | n2 n3 (since 1.000 s).");
     }
 
     @Test
@@ -55,12 +62,15 @@ class AnswerOriginTest {
 
     @Test
     void clientNamesTheNode() {
-        assertThat(explained(Responder.named("n2", "n1"))).contains("The answer came from n2: cut off from n1 since 1.000 s.");
+        assertThat(explained(Responder.named("n2", "n1")))
+                .contains("The answer came from n2: cut off from n1 since 1.000 s.");
     }
 
     @Test
     void citedOperationsHaveTheirAnswerAndTimeOfDay() {
         assertThat(explained(Responder.ofClient("n1")))
-                .contains("The answer in event 5 was \"HTTP 404 NoSuchBucket\".", "In UTC, the run began at 23:59:59.000; event 0 was at 23:59:59.100, event 4 was at 00:00:01.000.");
+                .contains(
+                        "The answer in event 5 was \"HTTP 404 NoSuchBucket\".",
+                        "In UTC, the run began at 23:59:59.000; event 0 was at 23:59:59.100, event 4 was at 00:00:01.000.");
     }
 }

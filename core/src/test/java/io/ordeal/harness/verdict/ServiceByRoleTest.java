@@ -1,11 +1,11 @@
 package io.ordeal.harness.verdict;
 
-import io.ordeal.harness.run.ExitedNode;
 import static io.ordeal.harness.verdict.ServiceHistory.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
+import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Role;
 import io.ordeal.nemesis.topology.Roles;
@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 class ServiceByRoleTest {
 
     private static final Roles ROLES = Roles.of(List.of(
-                    Role.of("gateway", Stream.of("n1", "n2", "n3").map(NodeName::new).toList()),
+                    Role.of(
+                            "gateway",
+                            Stream.of("n1", "n2", "n3").map(NodeName::new).toList()),
                     Role.of("filer", 1),
                     Role.of("volume", 3)))
             .withServing(List.of("gateway"));
@@ -30,11 +32,17 @@ class ServiceByRoleTest {
 
     /** A node is down from 2 s to 25 s, and the first {@code silent} clients are not served meanwhile. */
     private static ServiceHistory down(String fault, String node, int silent) {
-        return outage(silent).nemesis(fault, node, 2, 2.1, "gone, exit code 137").nemesis("start", node, 25, 25.4, "answers after 300 ms");
+        return outage(silent)
+                .nemesis(fault, node, 2, 2.1, "gone, exit code 137")
+                .nemesis("start", node, 25, 25.4, "answers after 300 ms");
     }
 
     private static ServiceHistory outage(int silent) {
-        var history = new ServiceHistory().allServed(0, 2).allServed(26, 30).healed(30).allServed(30.1, 30.2);
+        var history = new ServiceHistory()
+                .allServed(0, 2)
+                .allServed(26, 30)
+                .healed(30)
+                .allServed(30.1, 30.2);
         for (int client = 0; client < 3; client++) {
             var _ = client < silent ? history.refused(client, 2.1, 26) : history.served(client, 2.1, 26);
         }
@@ -46,7 +54,8 @@ class ServiceByRoleTest {
         RunResults results = down("kill one", "filer", 3).judged(plan());
 
         assertThat(results.outages()).isEmpty();
-        assertThat(finding(results, "availability").summary()).startsWith("availability was not judged: there was no time of 15 s");
+        assertThat(finding(results, "availability").summary())
+                .startsWith("availability was not judged: there was no time of 15 s");
     }
 
     @Test
@@ -57,7 +66,8 @@ class ServiceByRoleTest {
         assertThat(found.summary())
                 .startsWith("all reads failed from 2.1")
                 .contains("The limit for a failover is 15 s", "`failover:`", "more nodes of volume, set `needs:`");
-        assertThat(finding(down("kill one", "volume-1", 3).judged(plan().system("a.BTest#c")), "availability").summary())
+        assertThat(finding(down("kill one", "volume-1", 3).judged(plan().system("a.BTest#c")), "availability")
+                        .summary())
                 .contains("failover(Duration)", "needs(role, n)");
     }
 
@@ -65,9 +75,14 @@ class ServiceByRoleTest {
     void failoverAndNeedsChangeWhatIsRequired() {
         ServiceHistory history = down("kill one", "volume-1", 3);
 
-        assertThat(history.judged(plan().failover(Duration.ofSeconds(24))).outages()).isEmpty();
-        assertThat(history.judged(plan().failover(Duration.ofSeconds(20))).outages()).singleElement().asString().contains("failover is 20 s");
-        assertThat(history.judged(plan().roles(ROLES.withNeed("volume", 3))).outages()).isEmpty();
+        assertThat(history.judged(plan().failover(Duration.ofSeconds(24))).outages())
+                .isEmpty();
+        assertThat(history.judged(plan().failover(Duration.ofSeconds(20))).outages())
+                .singleElement()
+                .asString()
+                .contains("failover is 20 s");
+        assertThat(history.judged(plan().roles(ROLES.withNeed("volume", 3))).outages())
+                .isEmpty();
     }
 
     @Test
@@ -81,23 +96,37 @@ class ServiceByRoleTest {
 
     @Test
     void validRunSaysWhatNoFaultHasTested() {
-        List<Finding> unaimed = UntestedParts.findings(plan().build(), down("kill one", "volume-1", 0).judged(plan()).windows());
-        List<Finding> aimed = UntestedParts.findings(plan().build(), down("kill leader", "volume-1", 0).judged(plan()).windows());
+        List<Finding> unaimed = UntestedParts.findings(
+                plan().build(), down("kill one", "volume-1", 0).judged(plan()).windows());
+        List<Finding> aimed = UntestedParts.findings(
+                plan().build(),
+                down("kill leader", "volume-1", 0).judged(plan()).windows());
 
         assertThat(unaimed).noneMatch(Finding::required).map(Finding::checker).containsExactly("leader", "roles");
-        assertThat(aimed).singleElement().extracting(Finding::summary).asString().startsWith("no fault took effect on the roles gateway, filer;");
-        assertThat(UntestedParts.withoutClient(plan().concurrency(2).build())).isEqualTo("; n3 had no client: that takes 3 clients (--concurrency)");
+        assertThat(aimed)
+                .singleElement()
+                .extracting(Finding::summary)
+                .asString()
+                .startsWith("no fault took effect on the roles gateway, filer;");
+        assertThat(UntestedParts.withoutClient(plan().concurrency(2).build()))
+                .isEqualTo("; n3 had no client: that takes 3 clients (--concurrency)");
     }
 
     @Test
     void storeIsNotBlamedWhileOrdealHoldsASupervisedNodeDown() {
         var exited = new ExitedNode(new NodeName("filer"), 1, 1_500_000_000L);
         TestPlan.Builder plan = plan().roles(ROLES.withSupervised(List.of("filer")));
-        RunResults results = outage(3).note(20, "exited", exited.value()).nemesis("start", "filer", 25, 25.4, "answers after 300 ms").judged(plan);
+        RunResults results = outage(3)
+                .note(20, "exited", exited.value())
+                .nemesis("start", "filer", 25, 25.4, "answers after 300 ms")
+                .judged(plan);
 
         assertThat(outage(3).judged(plan).outages()).isNotEmpty();
         assertThat(results.outages()).isEmpty();
-        assertThat(results.endedNodes()).singleElement().asString().startsWith("filer ended by itself once, after 1.500 s");
+        assertThat(results.endedNodes())
+                .singleElement()
+                .asString()
+                .startsWith("filer ended by itself once, after 1.500 s");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.ordeal.harness.cli.console;
 
-import java.util.stream.Collectors;
 import io.ordeal.harness.explain.Explanation;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
@@ -15,6 +14,7 @@ import io.ordeal.harness.verdict.Verdict;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Plans and results of runs in a few lines. */
 public final class RunSummary {
@@ -40,7 +40,11 @@ public final class RunSummary {
     }
 
     private static String roles(TestPlan plan) {
-        return plan.roles().all().isEmpty() ? "" : plan.roles().all().stream().map(role -> role.nodes().size() + " " + role.name()).collect(Collectors.joining(", ", " (", ")"));
+        return plan.roles().all().isEmpty()
+                ? ""
+                : plan.roles().all().stream()
+                        .map(role -> role.nodes().size() + " " + role.name())
+                        .collect(Collectors.joining(", ", " (", ")"));
     }
 
     /** A series prints only the title, so that it has to say what kills can lose. */
