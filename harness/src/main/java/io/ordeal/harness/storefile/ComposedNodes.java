@@ -1,5 +1,6 @@
 package io.ordeal.harness.storefile;
 
+import io.ordeal.docker.compose.ComposeFile;
 import io.ordeal.docker.compose.ComposeProject;
 import io.ordeal.docker.compose.ComposeService;
 import io.ordeal.docker.compose.ComposeSystem;
@@ -29,7 +30,7 @@ public record ComposedNodes(
     static final String COMPOSE = "compose";
 
     /** Fields that mean nothing without a Compose file. */
-    static final List<String> ONLY = List.of("profiles", "once");
+    static final List<String> ONLY = List.of("profiles", "without", "once");
 
     /**
      * Reads the Compose files that a store file names, and returns their text for a plan; empty if it names none.
@@ -44,8 +45,9 @@ public record ComposedNodes(
                         throw field.problem("needs the name of a file, such as compose: compose.yaml");
                     }
                     List<String> profiles = file.texts("profiles");
+                    List<String> without = file.texts("without");
                     return field.checked(() -> ComposeFile.resolve(
-                            names.stream().map(base::resolve).toList(), base, environment, profiles));
+                            names.stream().map(base::resolve).toList(), base, environment, profiles, without));
                 })
                 .orElse("");
     }
@@ -79,18 +81,6 @@ public record ComposedNodes(
                 data(file, project, grouped),
                 NodeProgram.portField(file).port(),
                 NodeProgram.peer(file));
-    }
-
-    /** Stands in for the reader of Compose files until that is there. */
-    @SuppressWarnings({"unused", "DoNotCallSuggester"})
-    private static final class ComposeFile {
-        static String resolve(List<Path> files, Path base, Map<String, String> environment, List<String> profiles) {
-            throw new IllegalArgumentException("Compose files cannot be read yet");
-        }
-
-        static ComposeProject parse(String resolved, Path base) {
-            throw new IllegalArgumentException("Compose files cannot be read yet");
-        }
     }
 
     /** Makes one role of the services that an entry of {@code roles} lists. */

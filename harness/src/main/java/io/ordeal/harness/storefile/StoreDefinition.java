@@ -46,6 +46,7 @@ public record StoreDefinition(
                             "java",
                             "compose",
                             "profiles",
+                            "without",
                             "once",
                             "roles",
                             "nodes",

@@ -71,7 +71,7 @@ class StoreFileControl extends ContainerRuns {
                 """);
         CommandResult ended = test("--system", file.toString(), "--nodes", "2", "--faults", "partition", "--seed", "1");
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains(" came from or through n");
+        assertThat(ended.out()).containsPattern("linearizable +INVALID").contains(" came through the client of n");
     }
 
     @Test
