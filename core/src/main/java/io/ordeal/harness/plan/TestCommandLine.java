@@ -1,5 +1,7 @@
 package io.ordeal.harness.plan;
 
+import java.util.ArrayList;
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
@@ -27,7 +29,7 @@ public final class TestCommandLine {
      */
     public static String of(TestPlan plan) {
         TestPlan defaults =
-                TestPlan.builder().cluster(plan.cluster()).faults("none").build();
+                TestPlan.builder().cluster(plan.cluster()).failover(plan.failover()).faults("none").build();
         var words = new StringJoiner(" ", ShellCommand.ordeal("test") + " ", "");
         BiConsumer<String, Function<TestPlan, Object>> option = (name, value) -> {
             if (!value.apply(plan).equals(value.apply(defaults))) {
@@ -41,7 +43,7 @@ public final class TestCommandLine {
         option.accept("--reads", it -> it.reads() == Reads.LOCAL ? "local" : "quorum");
         option.accept(
                 "--shortcuts", it -> it.shortcuts().stream().map(Shortcut::word).collect(joining(",")));
-        option.accept("--nodes", TestPlan::nodes);
+        cluster(plan).forEach(words::add);
         option.accept("--keys", TestPlan::keys);
         option.accept("--concurrency", TestPlan::concurrency);
         option.accept("--rate", it -> number(it.rate()));
@@ -63,6 +65,19 @@ public final class TestCommandLine {
             words.add("--no-fail-fast");
         }
         return words.toString();
+    }
+
+    /** Roles decide the number of nodes. A store file may name another number and another failover than the plan has. */
+    private static List<String> cluster(TestPlan plan) {
+        var options = new ArrayList<String>();
+        boolean mayDiffer = plan.nodes() != TestPlan.DEFAULT_NODES || plan.definition().contains("nodes");
+        if (plan.roles().equals(Roles.NONE) && mayDiffer) {
+            options.add("--nodes " + plan.nodes());
+        }
+        if (plan.failover().isPositive()) {
+            options.add("--failover " + Durations.write(plan.failover()));
+        }
+        return options;
     }
 
     private static String number(double value) {

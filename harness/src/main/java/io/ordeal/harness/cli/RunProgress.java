@@ -1,5 +1,6 @@
 package io.ordeal.harness.cli;
 
+import io.ordeal.harness.run.ExitedNode;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.cli.console.RunSummary;
@@ -113,6 +114,9 @@ final class RunProgress implements RunListener {
         if (entry.f().equals(TestRun.PHASE)) {
             phase(String.valueOf(entry.value())).ifPresent(text -> print(entry.time(), text));
         }
+        ExitedNode.of(entry)
+                .ifPresent(ended -> print(
+                        entry.time(), "%s ended by itself with exit code %s".formatted(ended.node(), ended.exitCode())));
         NemesisEvent.of(entry)
                 .filter(event -> event.ended() && changesSomething(event))
                 .ifPresent(event -> print(entry.time(), text(event)));

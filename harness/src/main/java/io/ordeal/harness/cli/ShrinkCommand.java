@@ -72,7 +72,7 @@ final class ShrinkCommand extends Subcommand {
         }
         long deadline = System.nanoTime() + time.toNanos();
         try (var interrupt = Interrupt.watch(terminal)) {
-            var progress = new Progress(plan, terminal, interrupt);
+            var progress = new Progress(plan, terminal, interrupt, deadline);
             RunFolder folder = RunShrinker.folder(original.path(), store.folder(), plan);
             BooleanSupplier over = () -> interrupt.getAsBoolean() || System.nanoTime() > deadline;
             Optional<Smallest> smallest = new RunShrinker(folder, progress, over).shrink(original.folder(), plan);
@@ -101,10 +101,12 @@ final class ShrinkCommand extends Subcommand {
         private final TestPlan plan;
         private final Terminal terminal;
         private final Interrupt interrupt;
-        private volatile String smallest = "";
+        private final long deadline;
+        private volatile String smallest = "none has failed in the same way yet";
         private volatile boolean broken;
 
-        Progress(TestPlan plan, Terminal terminal, Interrupt interrupt) {
+        Progress(TestPlan plan, Terminal terminal, Interrupt interrupt, long deadline) {
+            this.deadline = deadline;
             this.plan = plan;
             this.terminal = terminal;
             this.interrupt = interrupt;
@@ -119,7 +121,7 @@ final class ShrinkCommand extends Subcommand {
         @Override
         public void onSmaller(TestPlan smaller, int attempts) {
             interrupt.violationFound();
-            smallest = size(smaller);
+            smallest = "smallest failing plan: " + size(smaller);
             terminal.status(status(attempts));
         }
 
@@ -129,7 +131,15 @@ final class ShrinkCommand extends Subcommand {
         }
 
         private String status(int attempts) {
-            return String.format(Locale.ROOT, "%,6d runs   %s", attempts, smallest);
+            long left = Math.max(0, Duration.ofNanos(deadline - System.nanoTime()).toSeconds());
+            return "%s, %s left; %s"
+                    .formatted(Count.of(attempts, "run"), Durations.write(Duration.ofSeconds(left)), smallest);
+        }
+
+        @Override
+        public void onRealRun(TestPlan tried, Optional<FailureSignature> failure) {
+            terminal.line("%s, seed %s: %s"
+                    .formatted(size(tried), tried.seed(), failure.map(FailureSignature::text).orElse("no violation")));
         }
 
         @Override

@@ -46,6 +46,24 @@ record ParallelAttempts(
         return search.found();
     }
 
+    /**
+     * Runs a plan with one seed after the other, until it fails or the search has to end.
+     *
+     * @param patience the search also ends if this many runs in a row could not be performed
+     */
+    Optional<Failing> firstFailingSeed(TestPlan plan, int patience) {
+        int broken = 0;
+        for (long number = 0; broken < patience && !over.getAsBoolean(); number++) {
+            TestPlan next = number == 0 ? plan : plan.toBuilder().seed(number).build();
+            Optional<Failing> found = firstFailing(List.of(next));
+            if (found.isPresent()) {
+                return found;
+            }
+            broken = log.find(next).isPresent() ? 0 : broken + 1;
+        }
+        return Optional.empty();
+    }
+
     /** A search for the first of some plans that fails, by several threads. */
     private final class Search implements Runnable {
 

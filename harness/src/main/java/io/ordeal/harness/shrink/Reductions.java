@@ -1,5 +1,6 @@
 package io.ordeal.harness.shrink;
 
+import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.catalog.Workloads;
@@ -25,6 +26,7 @@ final class Reductions {
             Reductions::fewerWorkloads,
             FewerFaults::of,
             NarrowerAmbush::of,
+            NarrowerTargets::of,
             Reductions::fewerKeys,
             Reductions::fewerNodes,
             ShorterTimes::of,
@@ -53,8 +55,9 @@ final class Reductions {
         return below(plan.keys()).mapToObj(keys -> plan.toBuilder().keys(keys).build());
     }
 
+    /** The nodes of roles are described by the store, so their number stays. */
     private static Stream<TestPlan> fewerNodes(TestPlan plan) {
-        return below(plan.nodes())
+        return below(plan.roles().equals(Roles.NONE) ? plan.nodes() : 1)
                 .filter(nodes -> nodes >= DamagePackages.smallestCluster(plan.schedule()))
                 .boxed()
                 .flatMap(nodes ->

@@ -53,6 +53,13 @@ public final class RunShrinker {
         /** A plan was run. */
         void onAttempt(int attempts);
 
+        /**
+         * A run in containers has ended. It has taken long enough to be worth a line.
+         *
+         * @param failure empty if it was not invalid
+         */
+        default void onRealRun(TestPlan plan, Optional<FailureSignature> failure) {}
+
         /** A plan could not be run. */
         void onBroken(TestPlan plan, Throwable why);
     }
@@ -131,9 +138,7 @@ public final class RunShrinker {
             Optional<Smallest> simulated = plan.system().equals(TestPlan.DEFAULT_SYSTEM)
                     ? search(simulated(shorter), SIMULATED_SEEDS, known.failure(), log)
                     : Optional.empty();
-            return simulated.isPresent()
-                    ? simulated
-                    : search(shorter.ranOn(Clusters.image(plan, _ -> {})), REPETITIONS, known.failure(), log);
+            return simulated.isPresent() ? simulated : searchInContainers(shorter, known.failure(), log);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
@@ -152,6 +157,16 @@ public final class RunShrinker {
                 .ranOn("");
     }
 
+    /** A failure in containers may depend on chance, so one that is known is looked for as long as there is time. */
+    private Optional<Smallest> searchInContainers(TestPlan given, Optional<FailureSignature> known, AttemptLog log)
+            throws IOException {
+        TestPlan plan = given.ranOn(Clusters.image(given, _ -> {}));
+        if (known.isEmpty()) {
+            return search(plan, REPETITIONS, known, log);
+        }
+        return shrink(attempts(plan.cluster(), known, log).firstFailingSeed(plan, REPETITIONS), log);
+    }
+
     /** @param seeds number of runs of {@code plan} that may pass before it counts as one that does not fail */
     private Optional<Smallest> search(TestPlan plan, int seeds, Optional<FailureSignature> known, AttemptLog log)
             throws IOException {
@@ -159,9 +174,14 @@ public final class RunShrinker {
                 .firstFailing(Shrinker.seeds(plan.seed(), seeds)
                         .mapToObj(seed -> plan.toBuilder().seed(seed).build())
                         .toList());
+        return shrink(failing, log);
+    }
+
+    private Optional<Smallest> shrink(Optional<Failing> failing, AttemptLog log) throws IOException {
         if (failing.isEmpty()) {
             return Optional.empty();
         }
+        TestPlan plan = failing.get().plan();
         FailureSignature failure = failing.get().failure();
         TestPlan smallest = new Shrinker(
                         attempts(plan.cluster(), Optional.of(failure), log),
@@ -193,6 +213,9 @@ public final class RunShrinker {
                 return Optional.empty();
             }
             var outcome = AttemptResult.of(run);
+            if (plan.cluster() == ClusterKind.DOCKER) {
+                listener.onRealRun(plan, outcome.failure());
+            }
             listener.onAttempt(log.size() + 1);
             // Containers may not fail again, so the run that has failed is kept.
             if (plan.cluster() == ClusterKind.DOCKER && outcome.failed(target)) {

@@ -66,9 +66,11 @@ public final class FakeCluster implements HttpCluster {
     private long dropped;
 
     public FakeCluster(int nodes, Flaw flaw, long seed) {
-        this.nodes = IntStream.rangeClosed(1, nodes)
-                .mapToObj(number -> new NodeName("n" + number))
-                .toList();
+        this(IntStream.rangeClosed(1, nodes).mapToObj(number -> new NodeName("n" + number)).toList(), flaw, seed);
+    }
+
+    FakeCluster(List<NodeName> nodes, Flaw flaw, long seed) {
+        this.nodes = nodes;
         this.flaw = flaw;
         this.random = new SplittableRandom(seed);
     }
@@ -93,6 +95,15 @@ public final class FakeCluster implements HttpCluster {
         var leaders =
                 nodes.stream().filter(node -> !down.contains(node)).limit(1).toList();
         later(() -> seen.accept(new ClusterView(nodes, leaders, down, paused)));
+    }
+
+    /** Ends a node without a fault. */
+    void crash(NodeName node) {
+        down.add(node);
+    }
+
+    boolean isDown(NodeName node) {
+        return down.contains(node);
     }
 
     @Override

@@ -61,7 +61,7 @@ class ScheduleTextTest {
         rejects("1s partition n1 | n1", "line 1, '1s partition n1 | n1': groups must not be empty");
         rejects("1s partition n1>n1", "a link connects two different nodes, not n1 with itself");
         rejects("1s partition n1>n2>n3", "'n1>n2>n3' is no link");
-        rejects("1s partition n1 | two", "'two' is no node such as n2");
+        rejects("1s partition n1 | two?", "'two?' is no node such as n2");
     }
 
     private static void rejects(String text, String message) {

@@ -1,0 +1,68 @@
+package io.ordeal.harness.shrink;
+
+import java.util.ArrayList;
+import io.ordeal.nemesis.fault.ClockSkew;
+import io.ordeal.nemesis.fault.DiskFault;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.Impairment;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.ordeal.nemesis.topology.Roles;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.schedule.ScheduledFault;
+import java.util.stream.Stream;
+import io.ordeal.nemesis.fault.Target;
+import io.ordeal.harness.plan.TestPlan;
+
+
+/** Plans with roles in which one fault hits fewer nodes: one role instead of the cluster, or one node instead of a role. */
+record NarrowerTargets(Roles roles) {
+
+    static Stream<TestPlan> of(TestPlan plan) {
+        List<ScheduledFault> faults = plan.schedule().faults();
+        var narrower = new NarrowerTargets(plan.roles());
+        return IntStream.range(0, plan.roles().equals(Roles.NONE) ? 0 : faults.size())
+                .boxed()
+                .flatMap(number -> narrower.of(faults.get(number).fault()).map(fault -> {
+                    var changed = new ArrayList<>(faults);
+                    changed.set(number, new ScheduledFault(faults.get(number).at(), fault));
+                    return plan.with(new Schedule(changed));
+                }));
+    }
+
+    private Stream<Fault> of(Fault fault) {
+        return switch (fault) {
+            case Fault.Kill(Target target) -> of(target).map(Fault.Kill::new);
+            case Fault.Terminate(Target target) -> of(target).map(Fault.Terminate::new);
+            case Fault.Pause(Target target) -> of(target).map(Fault.Pause::new);
+            case Fault.Disconnect(Target target) -> of(target).map(Fault.Disconnect::new);
+            case Fault.Impair(Target target, Impairment how) -> of(target).map(fewer -> new Fault.Impair(fewer, how));
+            case Fault.SkewClocks(Target target, ClockSkew how) -> of(target).map(fewer -> new Fault.SkewClocks(fewer, how));
+            // Damage that is aimed at a role by name may exceed its minority.
+            case Fault.FailDisks(Target target, DiskFault how) ->
+                how instanceof DiskFault.FileDamage ? Stream.empty() : of(target).map(fewer -> new Fault.FailDisks(fewer, how));
+            case Fault.Partition _, Fault.Ambush _, Fault.CrashPointAmbush _, Fault.Gradual _ -> Stream.empty();
+            case Fault.Heal _, Fault.Start _, Fault.Disarm _, Fault.Resume _, Fault.Calm _ -> Stream.empty();
+            case Fault.ResetClocks _, Fault.RepairDisks _ -> Stream.empty();
+        };
+    }
+
+    private Stream<Target> of(Target target) {
+        return switch (target) {
+            case Target.Selector.LEADER -> Stream.empty();
+            case Target.Selector selector ->
+                roles.all().stream()
+                        .filter(role -> !role.nodes().stream().allMatch(roles::isSpared))
+                        .map(role -> Target.of(selector, role.name()));
+            case Target.OfRole(Target.Selector selector, String role) ->
+                selector == Target.Selector.ONE || selector == Target.Selector.LEADER ? Stream.empty() : oneOf(role);
+            case Target.Nodes(var names) ->
+                names.size() == 1 ? oneOf(names.first().value()) : names.stream().map(Target::of);
+        };
+    }
+
+    private Stream<Target> oneOf(String role) {
+        return roles.named(role).filter(known -> known.nodes().size() > 1).stream()
+                .flatMap(_ -> Stream.of(Target.of(Target.Selector.LEADER, role), Target.of(Target.Selector.ONE, role)));
+    }
+}

@@ -1,0 +1,58 @@
+package io.ordeal.harness.shrink;
+
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
+import io.ordeal.harness.verdict.FailureSignature;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import io.ordeal.nemesis.schedule.Schedule;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import io.ordeal.harness.plan.TestPlan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+class ShrinkingRolesTest {
+
+    private static final FailureSignature FAILURE = new FailureSignature("lost write");
+    private static final Roles ROLES = Roles.of(List.of(Role.of("db", 3), Role.of("proxy", 2)));
+
+    private static final TestPlan PLAN = TestPlan.builder()
+            .roles(ROLES)
+            .faults("none")
+            .timeLimit(Duration.ofSeconds(3))
+            .build()
+            .with(Schedule.parse("1s kill all\n2s start"));
+
+    @Test
+    void targetsNarrowAndTheNodesStay() {
+        Shrinker.Attempts attempts = plans -> plans.stream()
+                .filter(plan -> plan.schedule().text().matches("(?s).*kill (all|.* of db)\n.*"))
+                .findFirst()
+                .map(plan -> new Shrinker.Failing(plan, FAILURE, plan.timeLimit()));
+        TestPlan smallest = new Shrinker(attempts, _ -> {})
+                .shrink(new Shrinker.Failing(PLAN, FAILURE, PLAN.timeLimit()))
+                .plan();
+        assertThat(smallest.schedule().text()).contains("kill leader of db");
+        assertThat(smallest.members()).isEqualTo(ROLES.nodes());
+    }
+
+    @Test
+    void rareFailureIsLookedForUntilTheTimeIsOver(@TempDir Path folder) throws IOException {
+        try (var log = AttemptLog.open(folder.resolve("log"))) {
+            Function<TestPlan, Optional<AttemptResult>> rare =
+                    plan -> Optional.of(new AttemptResult(Optional.of(FAILURE).filter(_ -> plan.seed() == 20), Duration.ZERO));
+            Function<BooleanSupplier, ParallelAttempts> until = over -> new ParallelAttempts(log, Optional.of(FAILURE), rare, over, 1);
+            assertThat(until.apply(() -> log.size() >= 10).firstFailingSeed(PLAN, 5)).isEmpty();
+            assertThat(until.apply(() -> false).firstFailingSeed(PLAN, 5)).isPresent();
+            assertThat(log.size()).isEqualTo(21);
+            var broken = new ParallelAttempts(log, Optional.of(FAILURE), _ -> Optional.empty(), () -> false, 1);
+            assertThat(broken.firstFailingSeed(PLAN.toBuilder().keys(1).build(), 5)).isEmpty();
+        }
+    }
+}
