@@ -1,7 +1,5 @@
 package io.ordeal.harness.plan;
 
-import java.util.ArrayList;
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
@@ -11,6 +9,8 @@ import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
+import io.ordeal.nemesis.topology.Roles;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -28,8 +28,11 @@ public final class TestCommandLine {
      * runs {@code plan} again, to be pasted into a shell. Options with their default value are left out.
      */
     public static String of(TestPlan plan) {
-        TestPlan defaults =
-                TestPlan.builder().cluster(plan.cluster()).failover(plan.failover()).faults("none").build();
+        TestPlan defaults = TestPlan.builder()
+                .cluster(plan.cluster())
+                .failover(plan.failover())
+                .faults("none")
+                .build();
         var words = new StringJoiner(" ", ShellCommand.ordeal("test") + " ", "");
         BiConsumer<String, Function<TestPlan, Object>> option = (name, value) -> {
             if (!value.apply(plan).equals(value.apply(defaults))) {
@@ -70,7 +73,8 @@ public final class TestCommandLine {
     /** Roles decide the number of nodes. A store file may name another number and another failover than the plan has. */
     private static List<String> cluster(TestPlan plan) {
         var options = new ArrayList<String>();
-        boolean mayDiffer = plan.nodes() != TestPlan.DEFAULT_NODES || plan.definition().contains("nodes");
+        boolean mayDiffer =
+                plan.nodes() != TestPlan.DEFAULT_NODES || plan.definition().contains("nodes");
         if (plan.roles().equals(Roles.NONE) && mayDiffer) {
             options.add("--nodes " + plan.nodes());
         }

@@ -1,11 +1,11 @@
 package io.ordeal.harness.cli;
 
-import io.ordeal.harness.run.ExitedNode;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.cli.console.RunSummary;
 import io.ordeal.harness.cli.console.Terminal;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
@@ -116,7 +116,8 @@ final class RunProgress implements RunListener {
         }
         ExitedNode.of(entry)
                 .ifPresent(ended -> print(
-                        entry.time(), "%s ended by itself with exit code %s".formatted(ended.node(), ended.exitCode())));
+                        entry.time(),
+                        "%s ended by itself with exit code %s".formatted(ended.node(), ended.exitCode())));
         NemesisEvent.of(entry)
                 .filter(event -> event.ended() && changesSomething(event))
                 .ifPresent(event -> print(entry.time(), text(event)));

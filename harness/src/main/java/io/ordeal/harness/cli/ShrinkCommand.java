@@ -131,7 +131,8 @@ final class ShrinkCommand extends Subcommand {
         }
 
         private String status(int attempts) {
-            long left = Math.max(0, Duration.ofNanos(deadline - System.nanoTime()).toSeconds());
+            long left =
+                    Math.max(0, Duration.ofNanos(deadline - System.nanoTime()).toSeconds());
             return "%s, %s left; %s"
                     .formatted(Count.of(attempts, "run"), Durations.write(Duration.ofSeconds(left)), smallest);
         }
@@ -139,7 +140,10 @@ final class ShrinkCommand extends Subcommand {
         @Override
         public void onRealRun(TestPlan tried, Optional<FailureSignature> failure) {
             terminal.line("%s, seed %s: %s"
-                    .formatted(size(tried), tried.seed(), failure.map(FailureSignature::text).orElse("no violation")));
+                    .formatted(
+                            size(tried),
+                            tried.seed(),
+                            failure.map(FailureSignature::text).orElse("no violation")));
         }
 
         @Override

@@ -1,19 +1,18 @@
 package io.ordeal.harness.shrink;
 
-import java.util.ArrayList;
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Impairment;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.ordeal.nemesis.topology.Roles;
+import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
+import io.ordeal.nemesis.topology.Roles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.ordeal.nemesis.fault.Target;
-import io.ordeal.harness.plan.TestPlan;
-
 
 /** Plans with roles in which one fault hits fewer nodes: one role instead of the cluster, or one node instead of a role. */
 record NarrowerTargets(Roles roles) {
@@ -37,10 +36,13 @@ record NarrowerTargets(Roles roles) {
             case Fault.Pause(Target target) -> of(target).map(Fault.Pause::new);
             case Fault.Disconnect(Target target) -> of(target).map(Fault.Disconnect::new);
             case Fault.Impair(Target target, Impairment how) -> of(target).map(fewer -> new Fault.Impair(fewer, how));
-            case Fault.SkewClocks(Target target, ClockSkew how) -> of(target).map(fewer -> new Fault.SkewClocks(fewer, how));
+            case Fault.SkewClocks(Target target, ClockSkew how) ->
+                of(target).map(fewer -> new Fault.SkewClocks(fewer, how));
             // Damage that is aimed at a role by name may exceed its minority.
             case Fault.FailDisks(Target target, DiskFault how) ->
-                how instanceof DiskFault.FileDamage ? Stream.empty() : of(target).map(fewer -> new Fault.FailDisks(fewer, how));
+                how instanceof DiskFault.FileDamage
+                        ? Stream.empty()
+                        : of(target).map(fewer -> new Fault.FailDisks(fewer, how));
             case Fault.Partition _, Fault.Ambush _, Fault.CrashPointAmbush _, Fault.Gradual _ -> Stream.empty();
             case Fault.Heal _, Fault.Start _, Fault.Disarm _, Fault.Resume _, Fault.Calm _ -> Stream.empty();
             case Fault.ResetClocks _, Fault.RepairDisks _ -> Stream.empty();
@@ -57,7 +59,9 @@ record NarrowerTargets(Roles roles) {
             case Target.OfRole(Target.Selector selector, String role) ->
                 selector == Target.Selector.ONE || selector == Target.Selector.LEADER ? Stream.empty() : oneOf(role);
             case Target.Nodes(var names) ->
-                names.size() == 1 ? oneOf(names.first().value()) : names.stream().map(Target::of);
+                names.size() == 1
+                        ? oneOf(names.first().value())
+                        : names.stream().map(Target::of);
         };
     }
 

@@ -1,6 +1,5 @@
 package io.ordeal.harness.shrink;
 
-import io.ordeal.nemesis.topology.Roles;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.catalog.Workloads;
@@ -8,6 +7,7 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.nemesis.schedule.DamagePackages;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PlanJsonTest {
 
-    private static final List<String> OPTIONAL = List.of("roles", "failover", "compose", 
+    private static final List<String> OPTIONAL = List.of(
+            "roles",
+            "failover",
+            "compose",
             "system",
             "definition",
             "commit",

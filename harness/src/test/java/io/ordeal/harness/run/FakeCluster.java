@@ -66,7 +66,12 @@ public final class FakeCluster implements HttpCluster {
     private long dropped;
 
     public FakeCluster(int nodes, Flaw flaw, long seed) {
-        this(IntStream.rangeClosed(1, nodes).mapToObj(number -> new NodeName("n" + number)).toList(), flaw, seed);
+        this(
+                IntStream.rangeClosed(1, nodes)
+                        .mapToObj(number -> new NodeName("n" + number))
+                        .toList(),
+                flaw,
+                seed);
     }
 
     FakeCluster(List<NodeName> nodes, Flaw flaw, long seed) {

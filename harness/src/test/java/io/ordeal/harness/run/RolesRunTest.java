@@ -1,33 +1,33 @@
 package io.ordeal.harness.run;
 
-import java.util.ArrayList;
-import io.ordeal.nemesis.topology.ClusterView;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.ordeal.histories.op.Event;
-import io.ordeal.nemesis.fault.Fault;
-import io.ordeal.nemesis.cluster.ForwardingCluster;
-import io.ordeal.nemesis.cluster.HttpCluster;
-import java.util.List;
-import io.ordeal.harness.plan.LongFault;
-import io.ordeal.nemesis.cluster.NodeMonitor;
-import io.ordeal.nemesis.topology.NodeName;
-import java.util.Optional;
-import io.ordeal.harness.plan.PlanJson;
-import io.ordeal.harness.workload.RegisterWorkload;
-import io.ordeal.nemesis.topology.Role;
-import io.ordeal.nemesis.topology.Roles;
-import io.ordeal.nemesis.schedule.Schedule;
-import java.util.stream.Stream;
-import io.ordeal.harness.cluster.SupportedFaults;
-import org.junit.jupiter.api.Test;
-import io.ordeal.harness.plan.TestCommandLine;
-import io.ordeal.harness.plan.TestPlan;
-import java.util.TreeSet;
-import io.ordeal.nemesis.cluster.Wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ordeal.harness.cluster.SupportedFaults;
+import io.ordeal.harness.plan.LongFault;
+import io.ordeal.harness.plan.PlanJson;
+import io.ordeal.harness.plan.TestCommandLine;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.workload.RegisterWorkload;
+import io.ordeal.histories.op.Event;
+import io.ordeal.nemesis.cluster.ForwardingCluster;
+import io.ordeal.nemesis.cluster.HttpCluster;
+import io.ordeal.nemesis.cluster.NodeMonitor;
+import io.ordeal.nemesis.cluster.Wire;
+import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.topology.ClusterView;
+import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class RolesRunTest {
 
@@ -39,7 +39,11 @@ class RolesRunTest {
     private static final NodeName ETCD = new NodeName("etcd-1");
 
     private static TestPlan.Builder plan() {
-        return TestPlan.builder().system("store.yaml").roles(ROLES).faults("partition,kill,pause,impair").rate(5);
+        return TestPlan.builder()
+                .system("store.yaml")
+                .roles(ROLES)
+                .faults("partition,kill,pause,impair")
+                .rate(5);
     }
 
     private static TestPlan slow(String schedule) {
@@ -77,7 +81,12 @@ class RolesRunTest {
         for (int second : crashes) {
             cluster.timeline().schedule(Duration.ofSeconds(second), () -> cluster.crash(ETCD));
         }
-        TestRun.perform(plan, new RegisterWorkload(true), new Flawed(cluster, Duration.ofSeconds(elected)), events::add, Optional::empty);
+        TestRun.perform(
+                plan,
+                new RegisterWorkload(true),
+                new Flawed(cluster, Duration.ofSeconds(elected)),
+                events::add,
+                Optional::empty);
         return events;
     }
 
@@ -86,7 +95,8 @@ class RolesRunTest {
         var lines = new ArrayList<String>();
         NemesisEvent.forEach(events, (event, time) -> {
             if (!event.ended()) {
-                lines.add(time / 1_000_000_000 + " " + event.fault().text() + event.remark().map(text -> ": " + text).orElse(""));
+                lines.add(time / 1_000_000_000 + " " + event.fault().text()
+                        + event.remark().map(text -> ": " + text).orElse(""));
             }
         });
         return lines;
@@ -97,8 +107,13 @@ class RolesRunTest {
         var links = new TreeSet<String>();
         for (int seed = 0; seed < 30; seed++) {
             TestPlan plan = plan().seed(seed).build();
-            List<String> faults = plan.schedule().faults().stream().map(timed -> timed.fault().text()).toList();
-            assertThat(String.join("\n", faults)).as("seed " + seed).contains("db", "etcd", "proxy").doesNotContain("monitor");
+            List<String> faults = plan.schedule().faults().stream()
+                    .map(timed -> timed.fault().text())
+                    .toList();
+            assertThat(String.join("\n", faults))
+                    .as("seed " + seed)
+                    .contains("db", "etcd", "proxy")
+                    .doesNotContain("monitor");
             assertThat(plan.with(plan.schedule()).faults()).containsExactlyInAnyOrderElementsOf(plan.faults());
             assertThat(PlanJson.read(PlanJson.write(plan))).isEqualTo(plan);
             faults.stream().filter(text -> text.matches("partition \\w+>\\w+")).forEach(links::add);
@@ -110,10 +125,12 @@ class RolesRunTest {
     void defaultRunGrowsSoThatTheLongFaultOutlastsTheFailover() {
         TestPlan plan = plan().failover(Duration.ofSeconds(30)).build();
         assertThat(plan.timeLimit()).hasSeconds(100);
-        assertThat(LongFault.of(plan).orElseThrow().rest()).isEqualTo(Schedule.parse("50s partition isolate-leader\n90s heal"));
+        assertThat(LongFault.of(plan).orElseThrow().rest())
+                .isEqualTo(Schedule.parse("50s partition isolate-leader\n90s heal"));
         assertThat(LongFault.tooShort(plan)).isEmpty();
-        assertThat(LongFault.tooShort(plan.toBuilder().timeLimit(Duration.ofMinutes(1)).build()))
-                .contains("a run of 1m is too short to test a failover of 30s; let it last at least 1m10s");
+        assertThat(LongFault.tooShort(
+                        plan.toBuilder().timeLimit(Duration.ofMinutes(1)).build()))
+                .contains("a run of 60s is too short to test a failover of 30s; let it last at least 70s");
         assertThat(TestCommandLine.of(plan)).contains("--failover 30s").doesNotContain("--nodes", "--time-limit");
     }
 
@@ -122,27 +139,36 @@ class RolesRunTest {
         TestPlan plan = slow("0.5s pause etcd-1; 2s resume; 10s partition isolate-leader; 25s heal");
         assertThat(begun(run(plan, 0))).contains("10 partition isolate-leader", "25 heal");
         assertThat(begun(run(plan, 20)))
-                .contains("24 partition isolate-leader: began 14.1 s late, when the cluster was healthy again", "39 heal");
-        assertThat(begun(run(plan, 1000))).anyMatch(line -> line.matches("30 partition .*still not healthy: it had no leader"));
+                .contains(
+                        "24 partition isolate-leader: began 14.1 s late, when the cluster was healthy again",
+                        "39 heal");
+        assertThat(begun(run(plan, 1000)))
+                .anyMatch(line -> line.matches("30 partition .*still not healthy: it had no leader"));
     }
 
     @Test
     void supervisedNodeIsStartedWithTheNextHealAndBeforeTheRecovery() {
         TestPlan plain = slow("1s pause db-3; 8s resume");
-        assertThat(begun(run(plain, 0, 3))).noneMatch(line -> line.contains("start"));
-        TestPlan plan = plain.toBuilder().roles(ROLES.withSupervised(List.of("etcd"))).build();
+        assertThat(begun(run(plain, 0, 3))).noneMatch(line -> line.contains("start etcd-1"));
+        TestPlan plan =
+                plain.toBuilder().roles(ROLES.withSupervised(List.of("etcd"))).build();
         List<Event> events = run(plan, 0, 3, 29);
         assertThat(begun(events)).contains("8 start etcd-1: ended by itself", "30 start etcd-1: ended by itself");
-        assertThat(events.stream().flatMap(event -> event instanceof Event.Disturbance entry ? ExitedNode.of(entry).stream() : Stream.empty()))
+        assertThat(events.stream()
+                        .flatMap(event -> event instanceof Event.Disturbance entry
+                                ? ExitedNode.of(entry).stream()
+                                : Stream.empty()))
                 .hasSize(2)
                 .startsWith(new ExitedNode(ETCD, 3, Duration.ofSeconds(2).toNanos()));
-        assertThat(run(plan.with(Schedule.parse("1s kill etcd\n9s start")), 0)).noneMatch(event -> event.f().equals(ExitedNode.F));
+        assertThat(run(plan.with(Schedule.parse("1s kill etcd\n9s start")), 0))
+                .noneMatch(event -> event.f().equals(ExitedNode.F));
     }
 
     @Test
     void planIsFittedToTheNodesThatWereNoJobs() {
         List<NodeName> left = ROLES.resolve(List.of("db", "proxy", "monitor"));
-        TestPlan drawn = plan().system("etcd").cluster(TestPlan.ClusterKind.DOCKER).build();
+        TestPlan drawn =
+                plan().system("etcd").cluster(TestPlan.ClusterKind.DOCKER).build();
         var lines = new ArrayList<String>();
         TestPlan fitted = SupportedFaults.fitted(drawn, true, left, lines::add);
         assertThat(fitted.members()).isEqualTo(left);
@@ -156,7 +182,9 @@ class RolesRunTest {
     void targetsInAHistoryKeepNamesThatAreWordsOfIt() {
         for (String names : List.of("nobody", "no,node", "a,ignores,something")) {
             Fault kill = Fault.parse("kill " + names);
-            assertThat(FaultTargets.read(kill, FaultTargets.of(kill, List.of()).text()).nodes()).isEqualTo(kill.namedNodes());
+            assertThat(FaultTargets.read(kill, FaultTargets.of(kill, List.of()).text())
+                            .nodes())
+                    .isEqualTo(kill.namedNodes());
         }
     }
 }

@@ -1,21 +1,21 @@
 package io.ordeal.harness.shrink;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import io.ordeal.harness.verdict.FailureSignature;
-import java.util.function.Function;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.ordeal.nemesis.topology.Role;
-import io.ordeal.nemesis.topology.Roles;
-import io.ordeal.nemesis.schedule.Schedule;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.ordeal.harness.plan.TestPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.verdict.FailureSignature;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ShrinkingRolesTest {
 
@@ -45,14 +45,17 @@ class ShrinkingRolesTest {
     @Test
     void rareFailureIsLookedForUntilTheTimeIsOver(@TempDir Path folder) throws IOException {
         try (var log = AttemptLog.open(folder.resolve("log"))) {
-            Function<TestPlan, Optional<AttemptResult>> rare =
-                    plan -> Optional.of(new AttemptResult(Optional.of(FAILURE).filter(_ -> plan.seed() == 20), Duration.ZERO));
-            Function<BooleanSupplier, ParallelAttempts> until = over -> new ParallelAttempts(log, Optional.of(FAILURE), rare, over, 1);
-            assertThat(until.apply(() -> log.size() >= 10).firstFailingSeed(PLAN, 5)).isEmpty();
+            Function<TestPlan, Optional<AttemptResult>> rare = plan ->
+                    Optional.of(new AttemptResult(Optional.of(FAILURE).filter(_ -> plan.seed() == 20), Duration.ZERO));
+            Function<BooleanSupplier, ParallelAttempts> until =
+                    over -> new ParallelAttempts(log, Optional.of(FAILURE), rare, over, 1);
+            assertThat(until.apply(() -> log.size() >= 10).firstFailingSeed(PLAN, 5))
+                    .isEmpty();
             assertThat(until.apply(() -> false).firstFailingSeed(PLAN, 5)).isPresent();
             assertThat(log.size()).isEqualTo(21);
             var broken = new ParallelAttempts(log, Optional.of(FAILURE), _ -> Optional.empty(), () -> false, 1);
-            assertThat(broken.firstFailingSeed(PLAN.toBuilder().keys(1).build(), 5)).isEmpty();
+            assertThat(broken.firstFailingSeed(PLAN.toBuilder().keys(1).build(), 5))
+                    .isEmpty();
         }
     }
 }

@@ -30,6 +30,7 @@ final class RoleAims {
     private final RandomGenerator random;
     private int aimed;
     private int cuts;
+    private boolean hasImpaired;
 
     /** @param roles at least two, none of them spared */
     RoleAims(List<Role> roles, RandomGenerator random) {
@@ -63,6 +64,11 @@ final class RoleAims {
 
     /** Returns the fault for the next role, or as it is. */
     Fault aim(Fault fault) {
+        // A role may send no packets. The first fault of packets is for the whole cluster, so that one takes effect.
+        if (!hasImpaired && fault.packageName().equals(FaultPackages.IMPAIR.name())) {
+            hasImpaired = true;
+            return fault;
+        }
         if (aimed >= roles.size() && random.nextInt(UNAIMED) == 0) {
             return fault;
         }

@@ -20,6 +20,9 @@ public final class RoleSchedule {
     private static final Duration ACTIVE = Duration.ofMillis(3500);
     private static final Duration QUIET = Duration.ofMillis(2500);
 
+    /** No turn gets more faults than this just to reach more roles. */
+    private static final int CROWDED = 3;
+
     private final List<FaultPackage> packages;
     private final int roles;
     private final RandomGenerator random;
@@ -95,9 +98,12 @@ public final class RoleSchedule {
 
     /** Returns how many packages share a turn, so that each package and, as far as possible, each role has a fault in so many turns. */
     private int together(int turns) {
-        long aimed = packages.stream().filter(RoleAims::canAim).count();
+        long aimed = packages.stream()
+                .filter(each -> RoleAims.canAim(each) && !each.name().equals(FaultPackages.IMPAIR.name()))
+                .count();
         int rounds = aimed == 0 ? 1 : (int) Math.ceilDiv(roles, aimed);
-        return Math.min(packages.size(), Math.ceilDiv(rounds * packages.size(), turns));
+        int forRoles = Math.min(CROWDED, Math.ceilDiv(rounds * packages.size(), turns));
+        return Math.max(Math.ceilDiv(packages.size(), turns), forRoles);
     }
 
     private FaultPackage.WeightedFault cut() {
