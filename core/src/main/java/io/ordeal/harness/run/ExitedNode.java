@@ -18,7 +18,11 @@ public record ExitedNode(NodeName node, long exitCode, long since) {
 
     /** Returns the value of the entry. */
     public Map<String, Object> value() {
-        return new TreeMap<>(Map.<String, Object>of("node", node.value(), "exit", exitCode, "since", since));
+        var value = new TreeMap<String, Object>();
+        value.put("node", node.value());
+        value.put("exit", exitCode);
+        value.put("since", since);
+        return value;
     }
 
     /** Reads an entry of a history; empty if it is about something else. */

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -36,8 +35,8 @@ public record Roles(
         serving = List.copyOf(new TreeSet<>(serving));
         spared = List.copyOf(new TreeSet<>(spared));
         supervised = List.copyOf(new TreeSet<>(supervised));
-        var nodes = new HashSet<NodeName>();
-        var names = new HashSet<String>();
+        var nodes = new TreeSet<NodeName>();
+        var names = new TreeSet<String>();
         for (Role role : all) {
             require(names.add(requireName(role.name())), "there are two roles with the name " + role.name());
             for (NodeName node : role.nodes()) {
