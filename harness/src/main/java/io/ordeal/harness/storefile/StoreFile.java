@@ -1,5 +1,6 @@
 package io.ordeal.harness.storefile;
 
+import io.ordeal.docker.compose.ComposeFile;
 import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.harness.cluster.ClusterOptions;
 import io.ordeal.harness.cluster.ClusterShape;
@@ -172,6 +173,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
             return "";
         }
         StoreText.change(plan).ifPresent(progress);
+        ComposeFile.warnings(plan.compose()).forEach(progress);
         return Containers.images(DefinedSystems.toBuild(plan, definition), progress);
     }
 
