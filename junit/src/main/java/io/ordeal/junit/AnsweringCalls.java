@@ -1,5 +1,6 @@
 package io.ordeal.junit;
 
+import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.harness.client.NodeAliases;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.generate.Op;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Calls whose client names the node that answered.
@@ -24,7 +26,17 @@ record AnsweringCalls<C>(Calls<C> inner, StoreTest.Answering<C> question, Map<No
         deployment.nodes().forEach((name, node) -> {
             var names = new ArrayList<>(node.getNetworkAliases());
             deployment.address(name.value()).ifPresent(names::add);
-            node.getExposedPorts().forEach(port -> names.add(node.getHost() + ":" + node.getMappedPort(port)));
+            Stream.ofNullable(node.getContainerInfo())
+                    .flatMap(running -> running.getNetworkSettings().getNetworks().values().stream())
+                    .flatMap(connection -> Stream.ofNullable(connection.getIpAddress()))
+                    .forEach(names::add);
+            for (int port : node.getExposedPorts()) {
+                try {
+                    names.add(node.getHost() + ":" + node.getMappedPort(port));
+                } catch (IllegalArgumentException | DockerProblem e) {
+                    // The port is not published, so no client has this address.
+                }
+            }
             aliases.put(name, names);
         });
         return aliases;

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Network;
 import io.ordeal.docker.cluster.AttachedCluster;
 import io.ordeal.docker.cluster.DockerCluster;
+import io.ordeal.docker.compose.ComposeFile;
 import io.ordeal.docker.compose.ComposeProject;
 import io.ordeal.docker.compose.ComposeService;
 import io.ordeal.docker.compose.ComposeSystem;
@@ -13,6 +14,7 @@ import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.system.Service;
 import io.ordeal.docker.system.ServiceSystem;
+import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.real.RealTimeline;
@@ -36,7 +38,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +50,7 @@ final class ComposeDeployment implements Deployment {
     private static final Logger LOG = LoggerFactory.getLogger(ComposeDeployment.class);
 
     final List<String> profiles = new ArrayList<>();
+    final List<String> without = new ArrayList<>();
     final List<String> once = new ArrayList<>();
 
     /** The data folders, by service. */
@@ -58,7 +60,7 @@ final class ComposeDeployment implements Deployment {
     int port;
 
     private final String name;
-    private final Function<List<String>, ComposeProject> reader;
+    private final Path file;
     private final SortedMap<NodeName, GenericContainer<?>> nodes = new ConcurrentSkipListMap<>();
 
     /** Gets the logs of services that run once, and of a start that fails. */
@@ -68,10 +70,9 @@ final class ComposeDeployment implements Deployment {
     private @Nullable Engine engine;
     private volatile AttachedCluster.@Nullable Shared running;
 
-    /** @param reader reads the file with these profiles */
-    ComposeDeployment(String name, Function<List<String>, ComposeProject> reader) {
-        this.name = name;
-        this.reader = reader;
+    ComposeDeployment(Path file) {
+        this.name = file.toString();
+        this.file = file.toAbsolutePath().normalize();
     }
 
     @Override
@@ -98,7 +99,7 @@ final class ComposeDeployment implements Deployment {
 
     @Override
     public Roles start(RoleSettings settings) {
-        ComposeProject project = reader.apply(profiles);
+        ComposeProject project = read();
         Roles roles = settings.applyTo(RoleSettings.inMethod("once", () -> ComposeSystem.roles(project, once)));
         requireServices(project);
         ServiceSystem system = ComposeSystem.of(name, project, roles, use(project, roles));
@@ -119,8 +120,18 @@ final class ComposeDeployment implements Deployment {
             close();
             throw failure;
         }
-        return roles.without(
-                roles.nodes().stream().filter(node -> !nodes.containsKey(node)).toList());
+        return SupportedFaults.fitted(roles, List.copyOf(nodes.keySet()), this::tell);
+    }
+
+    private ComposeProject read() {
+        Path base = Objects.requireNonNullElse(file.getParent(), file);
+        String resolved = ComposeFile.resolve(List.of(file), base, System.getenv(), profiles, without);
+        ComposeFile.warnings(resolved).forEach(this::tell);
+        return ComposeFile.parse(resolved, base);
+    }
+
+    private void tell(String line) {
+        System.err.println(BuildEnvironment.system() + ": " + inJava(line));
     }
 
     private void requireServices(ComposeProject project) {
@@ -166,8 +177,13 @@ final class ComposeDeployment implements Deployment {
         return client.listNetworksCmd().exec().stream().map(Network::getId).toList();
     }
 
+    /** Advice is printed, since not every test has a log. */
     private void progress(String line) {
-        LOG.info(inJava(line));
+        if (inJava(line).equals(line)) {
+            LOG.info(line);
+        } else {
+            tell(line);
+        }
     }
 
     @Override

@@ -6,12 +6,14 @@ import io.ordeal.jvm.Program;
 import io.ordeal.nemesis.topology.Role;
 import io.ordeal.nemesis.topology.Roles;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -62,7 +64,7 @@ public final class Ordeal
     /** Number of classes, one nested in the other, whose tests are being performed. */
     private final AtomicInteger classes = new AtomicInteger();
 
-    Ordeal(Deployment deployment) {
+    private Ordeal(Deployment deployment) {
         this.store = new SharedStore(deployment);
     }
 
@@ -129,6 +131,49 @@ public final class Ordeal
     public static Ordeal processes(RoleNodes<Program>... roles) {
         List<RoleNodes<Program>> all = List.of(roles);
         return new Ordeal(new ProgramDeployment(RoleNodes.make(all), RoleNodes.roles(all)));
+    }
+
+    /** Runs the services of a Compose file. Services are roles, and the file is read when the nodes start. */
+    public static Ordeal compose(Path file) {
+        return new Ordeal(new ComposeDeployment(file));
+    }
+
+    /** Names the port on which the serving services of a Compose file serve clients; default: their first port. */
+    public Ordeal port(int port) {
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("port(…) must be 1 to 65535, not " + port);
+        }
+        return setForCompose("port", compose -> compose.port = port);
+    }
+
+    /** Also starts the services of a Compose file that have these profiles. */
+    public Ordeal profiles(String... names) {
+        return setForCompose("profiles", compose -> compose.profiles.addAll(List.of(names)));
+    }
+
+    /** Leaves out services of a Compose file, such as a dashboard. */
+    public Ordeal without(String... services) {
+        return setForCompose("without", compose -> compose.without.addAll(List.of(services)));
+    }
+
+    /** Names services of a Compose file that run once, to set the cluster up. Ordeal finds most of them by itself. */
+    public Ordeal once(String... services) {
+        return setForCompose("once", compose -> compose.once.addAll(List.of(services)));
+    }
+
+    /** Names the folder in which a service of a Compose file keeps its data, for faults of disks. */
+    public Ordeal data(String service, String folder) {
+        if (!folder.startsWith("/")) {
+            throw new IllegalArgumentException("data(…) needs an absolute path in the container, not " + folder);
+        }
+        return setForCompose("data", compose -> compose.data.put(service, folder));
+    }
+
+    private Ordeal setForCompose(String method, Consumer<ComposeDeployment> change) {
+        if (store.deployment instanceof ComposeDeployment compose) {
+            return set(method, () -> change.accept(compose));
+        }
+        throw new IllegalStateException(method + "(…) works only with Ordeal.compose(…)");
     }
 
     /** Lets clients connect only to these roles and nodes. Without this, all nodes serve clients. */

@@ -11,6 +11,7 @@ import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,16 @@ final class ProgramDeployment implements Deployment {
     @Override
     public ClusterKind kind() {
         return ClusterKind.SIM;
+    }
+
+    @Override
+    public Optional<String> address(String name) {
+        return running == null
+                        || nodes.keySet().stream()
+                                .noneMatch(node -> node.value().equals(name))
+                ? Optional.empty()
+                : Optional.of(
+                        ProgramSimulation.current().network().address(name).getHostAddress());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ordeal.harness.cluster.Kills;
 import io.ordeal.harness.cluster.OpenCluster;
 import io.ordeal.harness.cluster.SupportedFaults;
 import io.ordeal.harness.plan.InvalidPlanException;
+import io.ordeal.harness.plan.LongFault;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.real.BlockingClients;
 import io.ordeal.harness.real.ProcessTracker;
@@ -286,6 +287,9 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
                 .or(() -> schedule.map(given -> repeated(given, time)))
                 .map(drawn::with)
                 .orElse(drawn);
+        if (complete.equals(drawn) && !drawn.faults().isEmpty()) {
+            LongFault.tooShort(drawn).ifPresent(store::tell);
+        }
         if (ProgramSimulation.isRunning()) {
             ProgramSimulation.current().leave(complete.schedule().text());
             ProgramSimulation.current()

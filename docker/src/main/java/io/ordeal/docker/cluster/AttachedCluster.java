@@ -65,18 +65,14 @@ public final class AttachedCluster implements Cluster {
     /** A running cluster of services that several runs use, one after the other. */
     public record Shared(DockerCluster cluster, ServiceSystem system) {
 
-        private SortedMap<NodeName, ContainerNode> nodes() {
-            return ((ContainerTraps) cluster.traps().orElseThrow()).nodes();
-        }
-
         /** Returns the id of the container in which the program of a node runs. */
         public String container(NodeName node) {
-            return Objects.requireNonNull(nodes().get(node)).container();
+            return Objects.requireNonNull(cluster.containers().get(node)).container();
         }
 
         /** Returns the nodes as the cluster of one run. Closing it ends its faults, and leaves the nodes running. */
         public AttachedCluster attach(Timeline timeline) {
-            SortedMap<NodeName, ContainerNode> nodes = nodes();
+            SortedMap<NodeName, ContainerNode> nodes = cluster.containers();
             Optional<String> networkProblem = nodes.size() == 1
                     ? Optional.of("there is only one container, and so no link between two")
                     : Optional.empty();

@@ -294,6 +294,10 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         leaders = finder;
     }
 
+    SortedMap<NodeName, ContainerNode> containers() {
+        return nodes;
+    }
+
     String runId() {
         return run.id();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Run;
 import io.ordeal.jvm.Program;
+import java.net.InetAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +48,7 @@ class SimulatedRolesTest {
                 .read((client, key) -> client.get(key))
                 .write((client, key, value) -> client.update(key, _ -> value))
                 .leader("Text_store.v1", _ -> true)
+                .answeredBy(_ -> InetAddress.getAllByName("Text_store.v1")[0])
                 .clients(2)
                 .rate(20)
                 .schedule("1s kill gateway-2; 1500ms start; 2s pause leader; 2500ms resume")
@@ -54,6 +57,10 @@ class SimulatedRolesTest {
         assertThat(run).isLinearizable();
         assertThat(new TreeSet<>(connected)).containsExactly("gateway-1", "gateway-2");
         assertThat(run.folder().resolve("history.jsonl")).content().containsPattern("\"pause\".*Text_store.v1");
+        assertThat(Files.readAllLines(run.folder().resolve("history.jsonl")))
+                .filteredOn(line -> line.contains("\"ok\"") && line.contains("\"write\""))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("\"Text_store.v1\""));
         assertThat(run.folder().resolve("nodes/Text_store.v1/server.log")).exists();
         try (var client = new TextClient(STORE.node("gateway-2"), TextClient.Flaw.NONE)) {
             assertThat(client.get("set-ups")).isEqualTo("x");
