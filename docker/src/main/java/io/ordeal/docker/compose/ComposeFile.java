@@ -45,6 +45,19 @@ public final class ComposeFile {
             throw new IllegalArgumentException("name a Compose file, such as compose.yaml");
         }
         var reading = new Reading(base);
+        try {
+            return resolveWith(files, reading, environment, profiles, without);
+        } catch (IllegalArgumentException e) {
+            throw reading.explained(e);
+        }
+    }
+
+    private static String resolveWith(
+            List<Path> files,
+            Reading reading,
+            Map<String, String> environment,
+            List<String> profiles,
+            List<String> without) {
         var loader = new ProjectFiles(reading, without);
         List<Path> all = withOverride(
                 files.stream().map(file -> file.toAbsolutePath().normalize()).toList(), reading);

@@ -7,6 +7,8 @@ import io.ordeal.docker.compose.ComposeValue.Mark;
 import io.ordeal.docker.compose.ComposeValue.Nothing;
 import io.ordeal.docker.compose.ComposeValue.Place;
 import io.ordeal.docker.compose.ComposeValue.Scalar;
+import java.io.IOException;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,7 +103,14 @@ final class ComposeYaml {
         options.setMaxAliasesForCollections(MAX_VALUES);
         options.setNestingDepthLimit(MAX_DEPTH);
         options.setCodePointLimit(Integer.MAX_VALUE);
-        var composer = new Composer(new ParserImpl(new StreamReader(text), options), new PlainResolver(), options);
+        // SnakeYAML 2.3 fails if the first half of a surrogate pair fills its buffer.
+        var reader = new StringReader(text) {
+            @Override
+            public int read(char[] buffer, int offset, int length) throws IOException {
+                return super.read(buffer, offset, length > 1 ? length - 1 : length);
+            }
+        };
+        var composer = new Composer(new ParserImpl(new StreamReader(reader), options), new PlainResolver(), options);
         var documents = new ArrayList<Node>();
         while (composer.checkNode()) {
             documents.add(composer.getNode());
@@ -201,6 +210,11 @@ final class ComposeYaml {
     private static Node node(ComposeValue value) {
         return switch (value.content()) {
             case Nothing _ -> new MappingNode(Tag.MAP, List.of(), FlowStyle.FLOW);
+            // Compose takes the mode of a tmpfs only as a number.
+            case Scalar scalar
+            when value.place().key().endsWith(".volumes.tmpfs.mode")
+                    && scalar.text().matches("0[0-7]+") ->
+                new ScalarNode(Tag.INT, scalar.text(), null, null, ScalarStyle.PLAIN);
             case Scalar scalar -> scalar(scalar.text().replace("$", "$$"), ScalarStyle.DOUBLE_QUOTED);
             case Elements(List<ComposeValue> elements) ->
                 new SequenceNode(

@@ -110,7 +110,7 @@ record Interpolation(Function<String, Optional<String>> variables, Reading readi
     private String valueOf(String name, Place place) {
         Optional<String> value = variables.apply(name);
         if (value.isEmpty()) {
-            reading.warnOnce(name, place, "the variable %s is not set, so it is empty".formatted(name));
+            reading.warnUnset(name, place);
         }
         reading.count(place, value.orElse("").length());
         return value.orElse("");

@@ -11,9 +11,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /** One reading of a project: it opens the files, collects the warnings, and limits the size of all input together. */
 final class Reading {
@@ -23,7 +23,8 @@ final class Reading {
     private static final long MAX_CHARACTERS = 8_000_000;
 
     private final Path base;
-    private final Map<String, String> warnings = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> unset = new LinkedHashSet<>();
     private long characters;
     private int files;
 
@@ -51,16 +52,27 @@ final class Reading {
     }
 
     void warn(Place place, String what) {
-        warnOnce(place.file() + place.line() + what, place, what);
+        warnings.add(place.describe(what));
     }
 
-    /** Warns unless there is a warning about this subject already. */
-    void warnOnce(String subject, Place place, String what) {
-        warnings.putIfAbsent(subject, place.describe(what));
+    /** Warns about the first use of a variable that is not set. */
+    void warnUnset(String variable, Place place) {
+        if (unset.add(variable)) {
+            warn(place, "the variable %s is not set, so it is empty".formatted(variable));
+        }
     }
 
     List<String> warnings() {
-        return List.copyOf(warnings.values());
+        return List.copyOf(warnings);
+    }
+
+    /** Returns a problem with the names of the variables that are not set, since these are often its cause. */
+    IllegalArgumentException explained(IllegalArgumentException problem) {
+        return unset.isEmpty()
+                ? problem
+                : new IllegalArgumentException(
+                        "%s (variables that are not set: %s)".formatted(problem.getMessage(), String.join(", ", unset)),
+                        problem);
     }
 
     /** Counts characters that were read or copied. Variables and {@code extends} can multiply a small file. */

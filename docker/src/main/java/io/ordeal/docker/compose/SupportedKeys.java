@@ -18,7 +18,8 @@ final class SupportedKeys {
             annotations attach develop init label_file labels logging pull_policy pull_refresh_after stop_grace_period \
             cpu_count cpu_percent cpu_shares mem_reservation mem_swappiness memswap_limit oom_score_adj""";
 
-    private static final String HOST = "a node must not reach into this machine, where faults and clean-up do not";
+    private static final String HOST =
+            "Ordeal gives nodes no access to this machine, where it could not clean up after them";
     private static final String SHARED = "each node needs its own namespaces, so that a fault hits only that node";
     private static final String DNS = "nodes use the name server of the test's network; use extra_hosts or aliases";
     private static final String HOOK = "Ordeal starts and stops nodes itself; use a service that runs once, or setup";
@@ -64,7 +65,10 @@ final class SupportedKeys {
     }
 
     static IllegalArgumentException refusal(ComposeValue value, String reason) {
-        return value.problem((value.isText() ? "\"" + value.text() + "\" is " : "") + "not supported: " + reason);
+        return value.problem((value.isText() ? "\"" + value.text() + "\" is " : "") + "not supported: " + reason
+                + (value.place().key().startsWith("services.")
+                        ? ". To leave the service out, list it in `without`"
+                        : ""));
     }
 
     static boolean isRemote(String path) {

@@ -29,6 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
             "Examples:",
             "  ordeal test                                  # one minute of faults, in Docker or in simulation",
             "  ordeal test --cluster sim --seed 7           # a simulated run, the same every time",
+            "  ordeal init compose.yaml                     # a store file for the cluster that you have",
             "  ordeal check history.edn --model register    # a history of Jepsen or Knossos",
             "  ordeal replay store/latest                   # the last run again",
             "  ordeal shrink store/latest                   # the smallest run that fails in the same way",
@@ -75,6 +76,8 @@ public final class Main {
     private List<Class<?>> commands() {
         var all = new ArrayList<Class<?>>(List.of(
                 TestCommand.class,
+                InitCommand.class,
+                ValidateCommand.class,
                 CheckCommand.class,
                 ReplayCommand.class,
                 ShrinkCommand.class,

@@ -1,0 +1,208 @@
+package io.ordeal.harness.cli.init;
+
+import io.ordeal.docker.compose.ComposeService;
+import io.ordeal.docker.system.ImageSource;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The stores whose operations Ordeal has built in. If a project has several, clients use the one that comes first here. */
+enum KnownStore {
+    PATRONI("Patroni", "patroni", ".*(patroni|spilo).*", "PATRONI_NAME|PATRONI_SCOPE", 5432),
+    POSTGRESQL(
+            "PostgreSQL",
+            "postgres",
+            "postgres(ql)?(-repmgr)?|postgis|timescaledb(-ha)?|citus|pgvector",
+            "POSTGRES_HOST_AUTH_METHOD|POSTGRES_INITDB_ARGS|PGDATA",
+            5432),
+    MARIADB(
+            "MariaDB",
+            "mariadbd",
+            "mariadb(-galera)?",
+            "MARIADB_ROOT_PASSWORD|MARIADB_ALLOW_EMPTY_ROOT_PASSWORD",
+            3306),
+    MYSQL(
+            "MySQL",
+            "mysqld",
+            "mysql(-server)?|percona(-server|-xtradb-cluster)?",
+            "MYSQL_ROOT_PASSWORD|MYSQL_ALLOW_EMPTY_PASSWORD",
+            3306),
+    ETCD("etcd", "etcd", "etcd", "ETCD_LISTEN_CLIENT_URLS|ETCD_INITIAL_CLUSTER", 2379);
+
+    /** Programs that often share image and variables with a store. */
+    private static final String TOOLS = "haproxy|pgbouncer|pgpool|proxysql|psql|etcdctl|mysql|mysqlsh|mariadb";
+
+    private final String label;
+    private final String program;
+    private final String images;
+    private final String variables;
+    private final int usualPort;
+
+    KnownStore(String label, String program, String images, String variables, int usualPort) {
+        this.label = label;
+        this.program = program;
+        this.images = images;
+        this.variables = variables;
+        this.usualPort = usualPort;
+    }
+
+    String label() {
+        return label;
+    }
+
+    /** Recognises a store by its program, or else by its image, or else by its variables. */
+    static Optional<KnownStore> of(ComposeService service) {
+        String program = lastPart(words(service).findFirst().orElse(""));
+        String image = service.image() instanceof ImageSource.Named(String name)
+                ? lastPart(name.replaceFirst("@.*", "")).replaceFirst(":.*", "")
+                : "";
+        boolean isScript = program.matches("(ba)?sh")
+                && !service.dependencies().isEmpty()
+                && service.ports().isEmpty()
+                && words(service).anyMatch(word -> word.matches("(?s)(.*\\s)?(" + TOOLS + ")\\s.*"));
+        if (isScript || program.matches(TOOLS) || image.matches(".*(proxy|admin|exporter|bouncer|pgpool|router).*")) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        Stream.of(values()).filter(store -> program.equals(store.program)),
+                        Stream.of(values()).filter(store -> image.matches(store.images)),
+                        Stream.of(values())
+                                .filter(store -> service.environment().keySet().stream()
+                                        .anyMatch(name -> name.matches(store.variables))))
+                .flatMap(stores -> stores)
+                .findFirst()
+                // An image with mysqld as its command may still be MariaDB's.
+                .map(store -> store == MYSQL && image.matches(MARIADB.images) ? MARIADB : store);
+    }
+
+    private static Stream<String> words(ComposeService service) {
+        return Stream.concat(
+                service.settings().execution().entryPoint().orElse(List.of()).stream(), service.command().stream());
+    }
+
+    private static String lastPart(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /** Returns whether clients may use each of several such services. A read-only replica would look like a broken store. */
+    boolean servesEverywhere(ComposeService service) {
+        return (this != MYSQL && this != MARIADB)
+                || settings(service).matches("(?is).*(galera|wsrep|xtradb-cluster).*");
+    }
+
+    private static String settings(ComposeService service) {
+        return Stream.of(
+                        words(service),
+                        service.environment().entrySet().stream().map(Object::toString),
+                        Stream.of(service.image().toString()))
+                .flatMap(texts -> texts)
+                .reduce("", (text, next) -> text + " " + next);
+    }
+
+    int port(ComposeService service) {
+        String before = switch (this) {
+            case ETCD -> "(?:-listen-client-urls|ETCD_LISTEN_CLIENT_URLS)[= ]+https?://[^, ]*:";
+            case PATRONI -> "PATRONI_POSTGRESQL_LISTEN=\\S*:";
+            case POSTGRESQL -> " (?:-p |-*port=|PGPORT=|POSTGRESQL_PORT_NUMBER=)";
+            case MYSQL, MARIADB -> " (?:--port[= ]|MYSQL_TCP_PORT=|(?:MYSQL|MARIADB)_PORT_NUMBER=)";
+        };
+        return portAfter(before, service, usualPort);
+    }
+
+    private static int portAfter(String before, ComposeService service, int usual) {
+        return Pattern.compile(before + "([0-9]{1,5})\\b")
+                .matcher(settings(service))
+                .results()
+                .map(found -> Integer.parseInt(found.group(1)))
+                .findFirst()
+                .orElse(usual);
+    }
+
+    /** Returns the fields that say how clients use a service, with comments. */
+    String operations(ComposeService service, boolean hasSeveralNodes) {
+        return switch (this) {
+            case ETCD -> """
+                    api: etcd-v3
+                    ready: /health
+                    leader: /metrics 200 (?s).*etcd_server_is_leader 1.*
+                    """;
+            case PATRONI ->
+                postgres(service, hasSeveralNodes)
+                        + """
+                    leader: ':%s/primary 200'
+                    # How long a failover may take. It must be longer than Patroni's ttl, which is 30s by default.
+                    failover: 45s
+                    """.formatted(portAfter("PATRONI_RESTAPI_LISTEN=\\S*:", service, 8008));
+            case POSTGRESQL ->
+                postgres(service, hasSeveralNodes)
+                        + (hasSeveralNodes ? "leader: {sql: SELECT NOT pg_is_in_recovery()}\n" : "");
+            case MYSQL ->
+                jdbc(
+                        "jdbc:mysql:" + mysql(service) + "&allowPublicKeyRetrieval=true",
+                        "com.mysql:mysql-connector-j:9.1.0");
+            case MARIADB -> jdbc("jdbc:mariadb:" + mysql(service), "org.mariadb.jdbc:mariadb-java-client:3.5.1");
+        };
+    }
+
+    private String postgres(ComposeService service, boolean hasSeveralNodes) {
+        String user = variable(service, "PATRONI_SUPERUSER_USERNAME PGUSER_SUPERUSER POSTGRES_USER POSTGRESQL_USERNAME")
+                .orElse("postgres");
+        String database = this == PATRONI
+                ? "postgres"
+                : variable(service, "POSTGRES_DB POSTGRESQL_DATABASE").orElse(user);
+        Optional<String> password = variable(
+                service, "PATRONI_SUPERUSER_PASSWORD PGPASSWORD_SUPERUSER POSTGRES_PASSWORD POSTGRESQL_PASSWORD");
+        String url = "jdbc:postgresql://%s/%s?user=%s%s%s"
+                .formatted(
+                        hasSeveralNodes ? "$all" : "$host:$port",
+                        encoded(database),
+                        encoded(user),
+                        password.map(text -> "&password=" + encoded(text)).orElse(""),
+                        hasSeveralNodes ? "&targetServerType=primary" : "");
+        return (password.isEmpty()
+                        ? "# The environment has no password. If the database needs one, add &password=...\n"
+                        : "")
+                + jdbc(url, "org.postgresql:postgresql:42.7.15");
+    }
+
+    /** An ordinary user has rights only in the database that the image creates. */
+    private String mysql(ComposeService service) {
+        Optional<String> database = variable(service, "MARIADB_DATABASE MYSQL_DATABASE");
+        Optional<String> user = variable(service, "MARIADB_USER MYSQL_USER").filter(_ -> database.isPresent());
+        Optional<String> password = variable(
+                service,
+                user.isPresent() ? "MARIADB_PASSWORD MYSQL_PASSWORD" : "MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD");
+        return "//$host:$port/%s?user=%s&password=%s%s"
+                .formatted(
+                        encoded(database.orElse("ordeal")),
+                        encoded(user.orElse("root")),
+                        encoded(password.orElse("")),
+                        database.isEmpty() ? "&createDatabaseIfNotExist=true" : "");
+    }
+
+    private static Optional<String> variable(ComposeService service, String names) {
+        return Stream.of(names.split(" "))
+                .map(name -> service.environment().getOrDefault(name, ""))
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+    }
+
+    /** MariaDB's driver does not decode the parts of its URL. */
+    private String encoded(String text) {
+        return this == MARIADB ? text.replace("$", "$$") : URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String jdbc(String url, String artifact) {
+        return """
+                jdbc: %s
+                # The driver's jar, beside this file. To download it: mvn dependency:copy -Dartifact=%s -DoutputDirectory=.
+                driver: %s.jar
+                """.formatted(
+                        StoreFileDraft.quoted(url),
+                        artifact,
+                        artifact.substring(artifact.indexOf(':') + 1).replace(':', '-'));
+    }
+}

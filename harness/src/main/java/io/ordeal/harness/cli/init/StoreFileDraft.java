@@ -1,0 +1,212 @@
+package io.ordeal.harness.cli.init;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.docker.compose.ComposeProject;
+import io.ordeal.docker.compose.ComposeService;
+import io.ordeal.docker.compose.ComposeSystem;
+import io.ordeal.docker.system.ContainerSettings.Mount;
+import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.Roles;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A commented store file for the services of a Compose file. */
+public final class StoreFileDraft {
+
+    private static final int GUESSED_PORT = 8080;
+    private static final String MONITORS =
+            "(?i).*(grafana|prometheus|kibana|jaeger|exporter|admin|dashboard|console|[-_]ui).*";
+    private static final String OPERATIONS = """
+            # How clients use the store. Remove the # in front of the operations that it has, and correct them.
+            # read: GET /keys/$key
+            # write: PUT /keys/$key $value
+            # cas: {request: 'PUT /keys/$key?old=$old $value', refused: 409}
+            # set: {add: POST /sets/$key $value, read: GET /sets/$key}
+            #
+            # Without HTTP, name a program that performs the operations instead:
+            # client: [python3, client.py, $host, $port]
+
+            # What to do once the nodes have started, and how to see that a node leads.
+            # setup: PUT /bucket
+            # leader: /status 200 .*leader.*
+            """;
+
+    private final ComposeProject project;
+    private final Roles roles;
+    private final Optional<KnownStore> store;
+
+    /** @throws IllegalArgumentException if the services make no cluster */
+    public StoreFileDraft(ComposeProject project) {
+        this.project = project;
+        roles = ComposeSystem.roles(project, List.of());
+        store = roles.all().stream().flatMap(role -> storeOf(role).stream()).min(Comparator.naturalOrder());
+    }
+
+    /** Returns the name of the store whose operations the draft has; empty if the user must fill them in. */
+    public Optional<String> recognised() {
+        return store.map(KnownStore::label);
+    }
+
+    /** @param files the Compose files, relative to the store file */
+    public String text(List<String> files, List<String> profiles, List<String> without) {
+        List<Role> serving = serving();
+        ComposeService first = services(serving.getFirst()).getFirst();
+        boolean isEverywhere = store.map(known -> known.servesEverywhere(first)).orElse(true);
+        List<String> names = isEverywhere
+                ? serving.stream().map(Role::name).toList()
+                : List.of(serving.getFirst().nodes().getFirst().value());
+        boolean hasSeveralNodes = roles.resolve(names).size() > 1;
+        return """
+                # A store file for Ordeal. Check it with `ordeal validate FILE`, and run it with `ordeal test --system FILE`.
+                compose: %s
+                %s%s
+                # The roles or nodes that clients connect to, and their port in the container.
+                # %s
+                serving: %s
+                port: %s
+
+                %s
+                %s""".formatted(
+                files.size() == 1 ? quoted(files.getFirst()) : list(files),
+                profiles.isEmpty() ? "" : "profiles: " + list(profiles) + "\n",
+                without.isEmpty() ? "" : "without: " + list(without) + "\n",
+                recognised()
+                        .map(name -> "They run " + name + ".")
+                        .orElse("Both are guesses; compare them with the roles below."),
+                list(names),
+                store.map(known -> known.port(first))
+                        .or(() -> first.ports().stream().findFirst())
+                        .orElse(GUESSED_PORT),
+                store.map(known -> known.operations(first, hasSeveralNodes)).orElse(OPERATIONS),
+                rolesSection(serving));
+    }
+
+    private List<ComposeService> services(Role role) {
+        return project.services().stream()
+                .filter(service -> !Collections.disjoint(
+                        role.nodes(),
+                        Role.of(service.name(), service.replicas()).nodes()))
+                .toList();
+    }
+
+    private Optional<KnownStore> storeOf(Role role) {
+        return KnownStore.of(services(role).getFirst());
+    }
+
+    /** Without a known store, clients probably use a service with a port for which no other service waits. */
+    private List<Role> serving() {
+        if (store.isPresent()) {
+            return roles.all().stream()
+                    .filter(role -> storeOf(role).equals(store))
+                    .limit(store.get() == KnownStore.PATRONI || store.get() == KnownStore.ETCD ? Long.MAX_VALUE : 1)
+                    .toList();
+        }
+        return List.of(Collections.max(
+                roles.all(),
+                Comparator.comparing((Role role) -> !isMonitor(role))
+                        .thenComparing(
+                                role -> !services(role).getFirst().ports().isEmpty())
+                        .thenComparing(role -> !isAwaited(role))));
+    }
+
+    private static boolean isMonitor(Role role) {
+        return role.name().matches(MONITORS);
+    }
+
+    private boolean isAwaited(Role role) {
+        List<String> own = services(role).stream().map(ComposeService::name).toList();
+        return roles.all().stream()
+                .filter(other -> !other.equals(role) && !isMonitor(other))
+                .flatMap(other -> services(other).stream())
+                .filter(service -> !service.ports().isEmpty())
+                .flatMap(service -> service.dependencies().stream())
+                .anyMatch(dependency -> own.contains(dependency.service()));
+    }
+
+    private String rolesSection(List<Role> serving) {
+        List<String> monitors = roles.all().stream()
+                .filter(role -> isMonitor(role) && !serving.contains(role))
+                .map(Role::name)
+                .toList();
+        return """
+                # needs: how many of a role's nodes the store needs to serve clients. data: the folder that disk faults hit.
+                roles:
+                %s
+                # The roles or nodes that get no faults.
+                %s
+                """.formatted(
+                        roles.all().stream().map(this::entry).collect(joining()),
+                        monitors.isEmpty() ? "# spare: [NAME]" : "spare: " + list(monitors));
+    }
+
+    private String entry(Role role) {
+        List<ComposeService> services = services(role);
+        List<String> volumes = services.stream()
+                .flatMap(service -> service.settings().mounts().stream())
+                .filter(mount ->
+                        mount instanceof Mount.Volume || (mount instanceof Mount.Bind bind && !bind.isReadOnly()))
+                .map(mount -> quoted(mount.target()))
+                .distinct()
+                .toList();
+        List<List<String>> data =
+                services.stream().map(this::ownVolumes).distinct().toList();
+        return "  # %s%s%s\n  %s: {needs: %s%s}\n"
+                .formatted(
+                        part("nodes", role.nodes().stream()),
+                        part("; ports", services.stream().flatMap(service -> service.ports().stream())),
+                        part("; volumes", volumes.stream()),
+                        quoted(role.name()),
+                        role.needs(),
+                        data.size() == 1 && data.getFirst().size() == 1
+                                ? ", data: " + quoted(data.getFirst().getFirst())
+                                : "");
+    }
+
+    private static String part(String label, Stream<?> values) {
+        String text = values.map(Object::toString).distinct().collect(joining(" "));
+        return text.isEmpty() ? "" : label + " " + text;
+    }
+
+    /** Returns the paths of the writable volumes that no other container mounts. */
+    private List<String> ownVolumes(ComposeService service) {
+        return volumes(service)
+                .filter(volume -> !volume.isReadOnly() && (volume.name().isEmpty() || users(volume) == 1))
+                .map(Mount::target)
+                .toList();
+    }
+
+    private int users(Mount.Volume volume) {
+        return project.services().stream()
+                .filter(other -> volumes(other).anyMatch(each -> each.name().equals(volume.name())))
+                .mapToInt(ComposeService::replicas)
+                .sum();
+    }
+
+    private static Stream<Mount.Volume> volumes(ComposeService service) {
+        return service.settings().mounts().stream()
+                .filter(Mount.Volume.class::isInstance)
+                .map(Mount.Volume.class::cast);
+    }
+
+    private static String list(List<String> texts) {
+        return texts.stream().map(StoreFileDraft::quoted).collect(joining(", ", "[", "]"));
+    }
+
+    /** Returns a text as YAML on one line. */
+    static String quoted(String text) {
+        if (text.matches("[A-Za-z0-9_./][A-Za-z0-9_./-]*") && !text.equalsIgnoreCase("null")) {
+            return text;
+        }
+        var quoted = new StringBuilder("\"");
+        text.chars()
+                .forEach(next -> quoted.append(
+                        next < ' ' || next > '~'
+                                ? "\\u%04x".formatted(next)
+                                : (next == '"' || next == '\\' ? "\\" : "") + (char) next));
+        return quoted.append('"').toString();
+    }
+}

@@ -1,0 +1,88 @@
+package io.ordeal.harness.cli;
+
+import static io.ordeal.harness.cli.CommandResult.ordeal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code ordeal init} writes, {@code ordeal validate} must accept. */
+class InitCommandTest {
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private CommandResult init(String services) throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), "services: {" + services + "}");
+        return ordeal("init", file.toString());
+    }
+
+    private Path store() {
+        return folder.resolve("store.yaml");
+    }
+
+    private CommandResult validate() {
+        return ordeal("validate", store().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '`', textBlock = """
+            e1: &e {image: x, command: 'etcd --listen-client-urls=http://0.0.0.0:4001'}, e2: *e -> port: 4001 -> e1 e2
+            db: {image: 'postgres:17', environment: [POSTGRES_USER=u, 'POSTGRES_PASSWORD=a&$$b']} -> $host:$port/u?user=u&password=a%26%24b -> db
+            etcd: {image: etcd}, p1: &p {image: x, environment: [PATRONI_SCOPE=s]}, p2: *p -> $all/postgres?user=postgres&targetServerType=primary -> p1 p2
+            m1: &m {image: mysql, environment: [MYSQL_ROOT_PASSWORD=r]}, m2: *m -> jdbc:mysql://$host:$port/ordeal?user=root&password=r& -> m1
+            m: {image: mariadb-galera, scale: 2, environment: [MARIADB_DATABASE=d, MARIADB_USER=u]} -> jdbc:mariadb://$host:$port/d?user=u& -> m-1 m-2
+            """)
+    void knownStoreGetsItsOperations(String services, String written, String serving) throws IOException {
+        assertThat(init(services).code()).isZero();
+        assertThat(store()).content().contains(written);
+        for (String line : Files.readAllLines(store())) {
+            if (line.startsWith("driver: ")) {
+                assertThat(validate().err()).contains("driver: there is no file");
+                Files.createFile(folder.resolve(line.substring("driver: ".length())));
+            }
+        }
+        CommandResult checked = validate();
+        assertThat(checked.code()).as("%s", checked).isZero();
+        assertThat(checked.out().lines()).contains("serving    " + serving);
+    }
+
+    @Test
+    void unknownStoreGetsOperationsToFillIn() throws IOException {
+        init("""
+                meta: {image: x, expose: [7000], volumes: [/data]},
+                format: {image: x},
+                web: {image: x, ports: ['80:9000'], depends_on: {meta: {condition: service_started},
+                      format: {condition: service_completed_successfully}}}""");
+        assertThat(store()).content().contains("serving: [web]", "port: 9000", "meta: {needs: 1, data: /data}");
+        assertThat(validate().code()).isEqualTo(254);
+        Files.writeString(store(), Files.readString(store()).replaceAll("# (read|write|cas|set|setup|leader):", "$1:"));
+        CommandResult checked = validate();
+        assertThat(checked.code()).as("%s", checked).isZero();
+        assertThat(checked.out())
+                .contains("runs once  format", "register", "set-eventual")
+                .doesNotContain("counter");
+    }
+
+    @Test
+    void noFileIsOverwritten() throws IOException {
+        Files.writeString(store(), "mine");
+        assertThat(init("a: {image: etcd}").code()).isEqualTo(254);
+        assertThat(store()).hasContent("mine");
+    }
+
+    @Test
+    void refusedComposeFileIsWrongUsage() throws IOException {
+        assertThat(init("a: {image: etcd, pid: host}").code()).isEqualTo(254);
+        assertThat(store()).doesNotExist();
+        CommandResult checked =
+                ordeal("validate", folder.resolve("compose.yaml").toString());
+        assertThat(checked.code()).isEqualTo(254);
+        assertThat(checked.err()).startsWith("ordeal: compose.yaml: line 1: services.a.pid: \"host\" is not supported");
+    }
+}
