@@ -188,7 +188,7 @@ final class ComposeDeployment implements Deployment {
 
     @Override
     public String inJava(String message) {
-        return message.replace("data: FOLDER in " + name, "data(service, folder)")
+        return message.replace("as the `data` of its role", "with data(service, folder)")
                 .replace("`once`", "once(…)");
     }
 
