@@ -66,7 +66,7 @@ final class ComposeYaml {
                 var place = new Place(file, mark == null ? 1 : mark.getLine() + 1, "");
                 int at = mark == null ? spaced.length() : spaced.offsetByCodePoints(0, mark.getIndex());
                 if (!spaced.startsWith("\t", at)) {
-                    throw place.problem(reason(e));
+                    throw place.problem(reason(e) + invisibleCause(spaced));
                 }
                 if (repairs == MAX_TAB_REPAIRS || isIndentation(spaced, at)) {
                     throw place.problem("not YAML: there is a tab; use spaces");
@@ -96,6 +96,15 @@ final class ComposeYaml {
         return problem.contains("mapping values are not allowed")
                 ? "a value with a colon and a space needs quotes around it, or the line is indented too far"
                 : "not YAML: " + problem;
+    }
+
+    /** Text from a web page often has no-break spaces. */
+    private static String invisibleCause(String text) {
+        int at = text.indexOf('\u00A0');
+        return at < 0
+                ? ""
+                : "; line %s has a no-break space, which YAML does not take for a space"
+                        .formatted(text.substring(0, at + 1).lines().count());
     }
 
     private static List<Node> documents(String text) {

@@ -148,6 +148,9 @@ final class SupportedKeys {
         return only(refuse(service, REFUSED), SERVICE_KEYS, WITHOUT_EFFECT)
                 .changing("deploy", SupportedKeys::deploy)
                 .changing(
+                        "stop_signal",
+                        signal -> signal.asText(signal.text("[A-Za-z0-9+-]*", "a signal, such as SIGINT")))
+                .changing(
                         "healthcheck",
                         check -> only(check, "test disable interval timeout retries start_period", "start_interval"))
                 .changing(

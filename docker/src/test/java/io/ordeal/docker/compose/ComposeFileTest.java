@@ -214,6 +214,7 @@ class ComposeFileTest {
             user: ${NONE:?why} -> user: the variable NONE needs a value (why)
             volumes: ['$NONE:/s'] -> volumes: ":/s" is not a mount; write SOURCE:TARGET or SOURCE:TARGET:ro (variables that are not set: NONE)
             env_file: none.env -> env_file: there is no file none.env
+            stop_signal: SIGINT. -> stop_signal: "SIGINT." is not a signal
             command: a 'b -> command: a closing ' is missing
             networks: {default: {ipv4_address: 10.0.0.2}} -> networks.default.ipv4_address: 10.0.0.2 is in no subnet
             """)
@@ -239,6 +240,13 @@ class ComposeFileTest {
                 .withMessageContaining("an alias contains itself");
         write(".env", variables.toString());
         assertThatIllegalArgumentException().isThrownBy(() -> service("")).withMessageContaining("characters");
+    }
+
+    @Test
+    void noBreakSpaceIsNamed() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> resolve("name:\u00A0x\nservices: {}"))
+                .withMessageContaining("line 1 has a no-break space");
     }
 
     @Test
