@@ -168,7 +168,7 @@ final class Availability {
         double seconds =
                 sides.stream().mapToLong(side -> side.until() - side.from()).sum() / 1e9;
         return sides.isEmpty() || untested.isPresent()
-                ? List.of(untested.orElseGet(availability::notJudged))
+                ? List.of(untested.orElseGet(() -> availability.notJudged(phases)))
                 : List.of(new Finding(
                         NAME,
                         Verdict.VALID,
@@ -183,11 +183,15 @@ final class Availability {
         return plan.roles().equals(Roles.NONE) ? "a majority" : "enough nodes of each role";
     }
 
-    private Finding notJudged() {
+    private Finding notJudged(RunPhases phases) {
         String why =
                 "there was no time of %s in which %s had no fault and nothing else changed; let faults and the run last longer"
                         .formatted(ServiceLimits.text(limits.silence()), enough());
-        return new Finding(NAME, Verdict.UNKNOWN, NOT_JUDGED + why).notRequired();
+        return new Finding(
+                        NAME,
+                        Verdict.UNKNOWN,
+                        NOT_JUDGED + (phases.failedFast() || phases.interrupted() ? "the run ended early" : why))
+                .notRequired();
     }
 
     /**
