@@ -112,7 +112,8 @@ final class ServiceVolumes {
                 new Volume(mount.target()),
                 isReadOnly ? AccessMode.ro : AccessMode.rw,
                 SELContext.none,
-                !isFilled);
+                // docker-java writes "nocopy" for false, too.
+                isFilled ? null : true);
     }
 
     /** Creates a volume unless it exists, and returns its folder on the engine's machine. */

@@ -46,7 +46,7 @@ final class ProgramRun implements ForkedRun {
             RunFolder.remove(nodes);
             Files.move(folder.nodes(), nodes);
         }
-        long events = complete || Files.size(folder.history()) > 0 ? read(folder.history(), listener) : 0;
+        long events = complete || folder.history().toFile().length() > 0 ? read(folder.history(), listener) : 0;
         if (!complete) {
             listener.onEvent(new Disturbance(events, 0, TestRun.PHASE, TestRun.INTERRUPTED), Optional.empty());
         }
