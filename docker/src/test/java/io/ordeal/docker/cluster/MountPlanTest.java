@@ -1,0 +1,72 @@
+package io.ordeal.docker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.docker.compose.ComposeFile;
+import io.ordeal.docker.compose.ComposeProject;
+import io.ordeal.docker.compose.ComposeSystem;
+import io.ordeal.nemesis.topology.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MountPlanTest {
+
+    @TempDir
+    Path folder;
+
+    private MountPlan plan(String mounts, String... declared) throws IOException {
+        Files.createDirectories(folder.resolve("there"));
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+                services:
+                  db: {image: db, volumes: [%s]}
+                  backup: {image: backup, volumes: ["common:/in"]}
+                volumes: {one: {}, two: {}, common: {}}
+                """.formatted(mounts));
+        ComposeProject project =
+                ComposeFile.parse(ComposeFile.resolve(List.of(file), folder, Map.of(), List.of()), folder);
+        var use = new ComposeSystem.Use(80, "", List.of(), Map.of());
+        return new MountPlan(
+                ComposeSystem.of("store.yaml", project, ComposeSystem.roles(project, List.of()), use),
+                _ -> List.of(declared));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/data, true",
+        "/etcd-data, true",
+        "/var/lib/postgresql, true",
+        "/data/db, true",
+        "/bitnami/kafka, true",
+        "/declared, true",
+        "/data:ro, false",
+        "/etc/patroni, false",
+        "/docker-entrypoint-initdb.d, false",
+        "/usr/share/store/config, false",
+        "/app, false"
+    })
+    void folderStartsEmptyOnlyIfItIsForData(String target, boolean startsEmpty) throws IOException {
+        assertThat(plan("'./there:%s'".formatted(target), "/declared").startsEmpty(folder.resolve("there")))
+                .isEqualTo(startsEmpty);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            one:/pd                    | /other     | /pd
+            one:/datalog, two:/data    | /logs      | /data
+            one:/logs                  | /var/lib/x | /var/lib/x
+            ./there:/etc/db            | /state     | /state
+            ./missing:/state           | /state     | /state
+            common:/data               | /data      | ''
+            one:/left, two:/right      | /left      | ''
+            """)
+    void diskFaultsHitTheVolumeThatOnlyThisNodeHasForItsData(String mounts, String declared, String data)
+            throws IOException {
+        assertThat(plan(mounts, declared).dataFolder(new NodeName("db")).path()).isEqualTo(data);
+    }
+}
