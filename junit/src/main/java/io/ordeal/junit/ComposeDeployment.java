@@ -22,7 +22,7 @@ import io.ordeal.harness.store.RunFolder;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -149,7 +149,7 @@ final class ComposeDeployment implements Deployment {
     private ComposeSystem.Use use(ComposeProject project, Roles roles) {
         List<Integer> firstPorts = project.services().stream()
                 .filter(service -> !Collections.disjoint(
-                        Role.of(service.name(), service.replicas()).nodes(), roles.serving()))
+                        NodeRole.of(service.name(), service.replicas()).nodes(), roles.serving()))
                 .map(service -> service.ports().stream().findFirst().orElse(0))
                 .distinct()
                 .toList();

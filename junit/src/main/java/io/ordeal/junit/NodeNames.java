@@ -1,7 +1,7 @@
 package io.ordeal.junit;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 
@@ -9,10 +9,10 @@ import java.util.List;
 public final class NodeNames {
 
     private final Roles roles;
-    private final Role own;
+    private final NodeRole own;
     private final NodeName self;
 
-    NodeNames(Roles roles, Role own, NodeName self) {
+    NodeNames(Roles roles, NodeRole own, NodeName self) {
         this.roles = roles;
         this.own = own;
         this.self = self;

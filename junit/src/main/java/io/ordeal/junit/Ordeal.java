@@ -3,7 +3,7 @@ package io.ordeal.junit;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.jvm.Program;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ public final class Ordeal
 
     /** Describes the nodes of a role. A single node has the name of its role; several are {@code name-1}, {@code name-2} and so on. */
     public static <N> RoleNodes<N> role(String name, int count, RoleNodes.Factory<N> factory) {
-        return new RoleNodes<>(Role.of(Roles.requireName(name), count), factory);
+        return new RoleNodes<>(NodeRole.of(Roles.requireName(name), count), factory);
     }
 
     /** Describes the program of a node. */

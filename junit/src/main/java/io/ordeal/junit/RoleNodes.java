@@ -1,7 +1,7 @@
 package io.ordeal.junit;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class RoleNodes<N> {
 
-    private final Role role;
+    private final NodeRole role;
     private final Factory<N> factory;
 
     /** Makes the container or the program of a node. */
@@ -28,7 +28,7 @@ public final class RoleNodes<N> {
         N node(String name, NodeNames nodes);
     }
 
-    RoleNodes(Role role, Factory<N> factory) {
+    RoleNodes(NodeRole role, Factory<N> factory) {
         this.role = role;
         this.factory = factory;
     }

@@ -1,7 +1,7 @@
 package io.ordeal.junit;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,8 +21,8 @@ final class RoleSettings {
     private final Map<String, Integer> needs = new LinkedHashMap<>();
     private final Map<String, List<String>> groups = new LinkedHashMap<>();
 
-    static Role equalNodes(int count) {
-        return Role.of(
+    static NodeRole equalNodes(int count) {
+        return NodeRole.of(
                 NODE,
                 IntStream.rangeClosed(1, count)
                         .mapToObj(number -> new NodeName("n" + number))

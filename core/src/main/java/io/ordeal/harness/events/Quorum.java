@@ -1,7 +1,7 @@
 package io.ordeal.harness.events;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.Collection;
 import java.util.List;
@@ -33,13 +33,13 @@ public record Quorum(Roles roles) {
     }
 
     /** A role whose members have changed needs no fewer nodes than at the start, and can lose no more. */
-    private static long needs(Role role, Collection<NodeName> members) {
+    private static long needs(NodeRole role, Collection<NodeName> members) {
         long size = count(role, members);
         long added = Math.max(0, size - role.nodes().size());
         return role.needs() == 0 ? 0 : Math.max(1, Math.min(size, role.needs() + added));
     }
 
-    private static long count(Role role, Collection<NodeName> nodes) {
+    private static long count(NodeRole role, Collection<NodeName> nodes) {
         return nodes.stream().filter(role::has).count();
     }
 }

@@ -14,7 +14,7 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -134,7 +134,7 @@ record Circumstances(
         return sentences;
     }
 
-    private static boolean isMostOf(Role role, Set<String> nodes) {
+    private static boolean isMostOf(NodeRole role, Set<String> nodes) {
         return nodes.stream().map(NodeName::new).filter(role::has).count()
                 > role.nodes().size() / 2;
     }

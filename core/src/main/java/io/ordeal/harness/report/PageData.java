@@ -11,7 +11,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Instant;
 import java.util.Comparator;
@@ -82,7 +82,7 @@ final class PageData {
         data.put("workloads", workloads.stream().map(Workload::name).toList());
         data.put("workloadOfKey", operations.keys().stream().map(this::workload).toList());
         data.put("rows", operations.nodes().stream().map(this::row).toList());
-        data.put("roles", roles.all().stream().map(Role::name).toList());
+        data.put("roles", roles.all().stream().map(NodeRole::name).toList());
         data.put(
                 "direct",
                 history.operations().stream()
@@ -112,7 +112,8 @@ final class PageData {
     private Row row(String name) {
         boolean isClient = name.startsWith(OperationColumns.CLIENT_OF) && !name.equals(OperationColumns.CLIENT_OF);
         String node = isClient ? name.substring(OperationColumns.CLIENT_OF.length()) : name;
-        return new Row(node, roles.roleOf(new NodeName(node)).map(Role::name).orElse(""), isClient);
+        return new Row(
+                node, roles.roleOf(new NodeName(node)).map(NodeRole::name).orElse(""), isClient);
     }
 
     /** Returns the number of the workload that a key belongs to, from 1 on; 0 if that is not known. */

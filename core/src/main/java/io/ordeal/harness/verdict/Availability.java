@@ -17,7 +17,7 @@ import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.Collection;
@@ -355,7 +355,7 @@ final class Availability {
                         .anyMatch(node -> role.has(node)
                                 && !side.nodes().contains(node)
                                 && !plan.roles().isSpared(node)))
-                .map(Role::name)
+                .map(NodeRole::name)
                 .collect(joining(" or "));
         return roles.isEmpty()
                 ? ""

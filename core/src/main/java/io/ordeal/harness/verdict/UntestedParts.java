@@ -11,7 +11,7 @@ import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.PartitionShape;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,7 +73,7 @@ public final class UntestedParts {
         List<String> missed = plan.roles().all().stream()
                 .filter(role -> !plan.roles().spared().containsAll(role.nodes()))
                 .filter(role -> hit.stream().noneMatch(role::has))
-                .map(Role::name)
+                .map(NodeRole::name)
                 .toList();
         return missed.isEmpty()
                 ? Optional.empty()

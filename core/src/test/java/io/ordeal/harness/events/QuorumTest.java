@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,11 +66,11 @@ class QuorumTest {
     }
 
     private static Roles roles(SplittableRandom random) {
-        var all = new ArrayList<Role>();
+        var all = new ArrayList<NodeRole>();
         for (String name : List.of("meta", "data", "gate")) {
-            List<NodeName> nodes = Role.of(name, random.nextInt(1, name.equals("gate") ? 3 : 4))
+            List<NodeName> nodes = NodeRole.of(name, random.nextInt(1, name.equals("gate") ? 3 : 4))
                     .nodes();
-            all.add(new Role(name, nodes, random.nextInt(nodes.size() + 1)));
+            all.add(new NodeRole(name, nodes, random.nextInt(nodes.size() + 1)));
         }
         return Roles.of(all).withServing(List.of("gate"));
     }
@@ -146,7 +146,7 @@ class QuorumTest {
 
     @Test
     void ninetyNineNodesAreJudged() {
-        Roles roles = Roles.of(List.of(Role.of("meta", 33), Role.of("data", 33), Role.of("gate", 33)));
+        Roles roles = Roles.of(List.of(NodeRole.of("meta", 33), NodeRole.of("data", 33), NodeRole.of("gate", 33)));
         var events = new ArrayList<Disturbance>();
         String rest = roles.nodes().stream().skip(10).map(NodeName::value).collect(joining(" "));
         String few = roles.nodes().stream().limit(10).map(NodeName::value).collect(joining(" "));
@@ -159,7 +159,7 @@ class QuorumTest {
 
     @Test
     void roleThatHasGrownNeedsMoreNodes() {
-        Role db = Role.of("db", 3);
+        NodeRole db = NodeRole.of("db", 3);
         var members = new ArrayList<>(db.nodes());
         members.add(db.newcomer(1));
         var quorum = new Quorum(Roles.of(List.of(db)));

@@ -7,7 +7,7 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
 import io.ordeal.harness.run.ExitedNode;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.List;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 class ServiceByRoleTest {
 
     private static final Roles ROLES = Roles.of(List.of(
-                    Role.of(
+                    NodeRole.of(
                             "gateway",
                             Stream.of("n1", "n2", "n3").map(NodeName::new).toList()),
-                    Role.of("filer", 1),
-                    Role.of("volume", 3)))
+                    NodeRole.of("filer", 1),
+                    NodeRole.of("volume", 3)))
             .withServing(List.of("gateway"));
 
     private static TestPlan.Builder plan() {

@@ -10,10 +10,10 @@ import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.ListeningProcess;
 import io.ordeal.docker.node.NodeProcess;
 import io.ordeal.docker.system.ContainerSettings.HealthCheck;
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.NodeAccess.CommandResult;
 import io.ordeal.docker.system.Service;
 import io.ordeal.docker.system.ServiceSystem;
+import io.ordeal.docker.system.StartDependency;
 import io.ordeal.nemesis.topology.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,7 +116,7 @@ final class ServiceStart {
         return System.nanoTime() - since > time.toNanos();
     }
 
-    private boolean isMet(Dependency dependency) {
+    private boolean isMet(StartDependency dependency) {
         Stage needed = switch (dependency.condition()) {
             case STARTED -> Stage.STARTED;
             case HEALTHY -> Stage.READY;
@@ -154,7 +154,7 @@ final class ServiceStart {
         }
 
         private boolean isHealthNeeded() {
-            var healthy = new Dependency(service.name(), Dependency.Condition.HEALTHY);
+            var healthy = new StartDependency(service.name(), StartDependency.Condition.HEALTHY);
             return system.services().stream()
                     .anyMatch(other -> other.dependencies().contains(healthy));
         }

@@ -1,8 +1,8 @@
 package io.ordeal.docker.compose;
 
 import io.ordeal.docker.system.ContainerSettings;
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.StartDependency;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -21,6 +21,6 @@ public record ComposeService(
         List<String> command,
         SortedMap<String, String> environment,
         ContainerSettings settings,
-        List<Dependency> dependencies,
+        List<StartDependency> dependencies,
         boolean restarts,
         List<Integer> ports) {}

@@ -1,13 +1,13 @@
 package io.ordeal.docker.compose;
 
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.ImageSource;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.Service;
 import io.ordeal.docker.system.ServiceSystem;
+import io.ordeal.docker.system.StartDependency;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,11 +54,11 @@ public final class ComposeSystem {
         if (lasting.isEmpty()) {
             throw new IllegalArgumentException("all services run once, so there is no node to test");
         }
-        var roles = new ArrayList<Role>();
+        var roles = new ArrayList<NodeRole>();
         lasting.stream()
                 .collect(Collectors.groupingBy(
                         service -> roleName(service, lasting, names), LinkedHashMap::new, Collectors.toList()))
-                .forEach((name, services) -> roles.add(Role.of(name, containers(services.stream()))));
+                .forEach((name, services) -> roles.add(NodeRole.of(name, containers(services.stream()))));
         return new Roles(
                 roles,
                 containers(lasting.stream()),
@@ -67,7 +67,7 @@ public final class ComposeSystem {
     }
 
     private static boolean isAwaited(ComposeProject project, ComposeService service) {
-        var completion = new Dependency(service.name(), Dependency.Condition.COMPLETED);
+        var completion = new StartDependency(service.name(), StartDependency.Condition.COMPLETED);
         return project.services().stream()
                 .anyMatch(other -> other.dependencies().contains(completion));
     }
@@ -84,7 +84,7 @@ public final class ComposeSystem {
     }
 
     private static List<NodeName> containers(Stream<ComposeService> services) {
-        return services.flatMap(service -> Role.of(service.name(), service.replicas()).nodes().stream())
+        return services.flatMap(service -> NodeRole.of(service.name(), service.replicas()).nodes().stream())
                 .toList();
     }
 

@@ -7,8 +7,8 @@ import io.ordeal.docker.system.ContainerSettings.Limits;
 import io.ordeal.docker.system.ContainerSettings.Mount;
 import io.ordeal.docker.system.ContainerSettings.Networking;
 import io.ordeal.docker.system.ContainerSettings.Ulimit;
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.StartDependency;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -291,16 +291,16 @@ record ServiceReader(ComposeValue service, ComposeValue document, Path base) {
                 .orElse(usual);
     }
 
-    private List<Dependency> dependencies() {
-        var dependencies = new ArrayList<Dependency>();
+    private List<StartDependency> dependencies() {
+        var dependencies = new ArrayList<StartDependency>();
         service.at("depends_on").fields().forEach((name, dependency) -> {
             ComposeValue condition = dependency.get("condition");
-            dependencies.add(new Dependency(
+            dependencies.add(new StartDependency(
                     name,
                     switch (condition.text()) {
-                        case "service_started" -> Dependency.Condition.STARTED;
-                        case "service_healthy" -> Dependency.Condition.HEALTHY;
-                        case "service_completed_successfully" -> Dependency.Condition.COMPLETED;
+                        case "service_started" -> StartDependency.Condition.STARTED;
+                        case "service_healthy" -> StartDependency.Condition.HEALTHY;
+                        case "service_completed_successfully" -> StartDependency.Condition.COMPLETED;
                         default ->
                             throw condition.isNot("service_started, service_healthy or service_completed_successfully");
                     }));

@@ -5,7 +5,7 @@ import io.ordeal.nemesis.member.CommandHosts.Order;
 import io.ordeal.nemesis.member.MemberCommand;
 import io.ordeal.nemesis.member.MemberRules;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,7 +22,7 @@ public interface MemberCommands {
     }
 
     /** Returns the role whose members change; empty if all nodes are equal. */
-    Optional<Role> role();
+    Optional<NodeRole> role();
 
     /** @param members with which the run begins */
     MemberRules rules(int members);

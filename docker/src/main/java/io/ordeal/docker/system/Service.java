@@ -15,7 +15,7 @@ public record Service(
         List<NodeName> containers,
         SystemUnderTest.OtherImage program,
         ContainerSettings settings,
-        List<Dependency> dependencies,
+        List<StartDependency> dependencies,
         boolean restarts) {
 
     /** A service with the settings of its image, which waits for no other. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.ordeal.docker.system.ContainerSettings.Mount;
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.StartDependency;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -192,7 +192,7 @@ class ComposeFileTest {
                 """, "left");
         assertThat(services).extracting(ComposeService::name).containsExactly("a", "b");
         assertThat(services.getFirst().dependencies())
-                .containsExactly(new Dependency("b", Dependency.Condition.STARTED));
+                .containsExactly(new StartDependency("b", StartDependency.Condition.STARTED));
         assertThat(services.getLast().settings().networking().aliases()).contains("db");
     }
 

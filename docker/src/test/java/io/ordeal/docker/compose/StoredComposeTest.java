@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.ContainerSettings.Mount;
 import io.ordeal.docker.system.ContainerSettings.Ulimit;
-import io.ordeal.docker.system.Dependency;
 import io.ordeal.docker.system.ImageSource;
+import io.ordeal.docker.system.StartDependency;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class StoredComposeTest {
         ComposeService web = stored().services().getLast();
         assertThat(web.replicas()).isEqualTo(2);
         assertThat(web.restarts()).isFalse();
-        assertThat(web.dependencies()).containsExactly(new Dependency("db", Dependency.Condition.HEALTHY));
+        assertThat(web.dependencies()).containsExactly(new StartDependency("db", StartDependency.Condition.HEALTHY));
         assertThat(web.settings().limits().nanoCpus()).hasValue(500_000_000);
         assertThat(web.settings().limits().processes()).hasValue(9);
         assertThat(web.settings().networking().aliases()).containsExactly("shop-web-{n}", "shop_web_{n}");

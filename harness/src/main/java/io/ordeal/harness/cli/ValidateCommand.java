@@ -21,7 +21,7 @@ import io.ordeal.harness.storefile.StoreDefinition;
 import io.ordeal.harness.storefile.StoreFile;
 import io.ordeal.harness.storefile.StoreText;
 import io.ordeal.harness.workload.Workload;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,7 +155,7 @@ final class ValidateCommand implements Callable<Integer> {
     }
 
     private void printRoles(Roles roles) {
-        for (Role role : roles.all()) {
+        for (NodeRole role : roles.all()) {
             row("role", "%s: %s (needs %s)".formatted(role.name(), words(role.nodes()), role.needs()));
         }
     }
@@ -164,7 +164,7 @@ final class ValidateCommand implements Callable<Integer> {
         row(
                 "runs once",
                 words(project.services().stream()
-                        .flatMap(service -> Role.of(service.name(), service.replicas()).nodes().stream())
+                        .flatMap(service -> NodeRole.of(service.name(), service.replicas()).nodes().stream())
                         .filter(node -> roles.roleOf(node).isEmpty())
                         .toList()));
         ComposeFile.warnings(resolved).forEach(warning -> row("warning", warning));

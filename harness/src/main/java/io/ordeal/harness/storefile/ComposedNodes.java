@@ -6,7 +6,7 @@ import io.ordeal.docker.compose.ComposeService;
 import io.ordeal.docker.compose.ComposeSystem;
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -122,7 +122,7 @@ public record ComposedNodes(
             Map<String, String> folders, YamlValue field, ComposeProject project, List<NodeName> nodes) {
         for (ComposeService service : project.services()) {
             if (!Collections.disjoint(
-                    Role.of(service.name(), service.replicas()).nodes(), nodes)) {
+                    NodeRole.of(service.name(), service.replicas()).nodes(), nodes)) {
                 folders.put(service.name(), NodeProgram.folder(field));
             }
         }

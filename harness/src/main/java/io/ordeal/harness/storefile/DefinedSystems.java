@@ -11,7 +11,7 @@ import io.ordeal.harness.cluster.Containers;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.Fault;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,10 +100,10 @@ final class DefinedSystems {
 
     private static ServiceSystem withRoles(
             TestPlan plan, StoreDefinition definition, OwnRoles own, List<ImageSource> images) {
-        List<Role> roles = own.roles().all();
+        List<NodeRole> roles = own.roles().all();
         List<Service> services = IntStream.range(0, roles.size())
                 .mapToObj(index -> {
-                    Role role = roles.get(index);
+                    NodeRole role = roles.get(index);
                     NodeProgram program = own.program(role.nodes().getFirst());
                     List<ImageSource> image =
                             images.isEmpty() ? images : List.of(image(plan, images, roles.size(), index));

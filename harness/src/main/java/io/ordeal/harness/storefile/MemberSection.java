@@ -8,7 +8,7 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.member.CommandHosts.Order;
 import io.ordeal.nemesis.member.MemberCommand;
 import io.ordeal.nemesis.member.MemberRules;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 record MemberSection(
         NodeLayout layout,
-        Optional<Role> role,
+        Optional<NodeRole> role,
         SortedMap<MemberCommand, List<Template>> commands,
         Optional<Template> peer,
         Optional<List<Template>> command,
@@ -95,8 +95,8 @@ record MemberSection(
         return words.stream().anyMatch(word -> word.has(ID));
     }
 
-    private static Optional<Role> role(YamlValue section, YamlFields fields, NodeLayout layout) {
-        List<Role> all = layout.roles().all();
+    private static Optional<NodeRole> role(YamlValue section, YamlFields fields, NodeLayout layout) {
+        List<NodeRole> all = layout.roles().all();
         Optional<YamlValue> named = fields.find("role");
         if (named.isEmpty() && all.size() > 1) {
             throw section.problem("role is missing: the role whose members change; there are "
@@ -127,7 +127,7 @@ record MemberSection(
                 all.stream()
                         .filter(each -> hasId(commands.getOrDefault(each, List.of())))
                         .toList(),
-                role.map(Role::needs).orElse(members / 2 + 1),
+                role.map(NodeRole::needs).orElse(members / 2 + 1),
                 replaces);
     }
 

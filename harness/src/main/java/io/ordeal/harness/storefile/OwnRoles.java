@@ -2,7 +2,7 @@ package io.ordeal.harness.storefile;
 
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, Lis
         if (entries.isEmpty()) {
             throw field.problem("needs a role, such as roles: {meta: {nodes: 3}}");
         }
-        var all = new ArrayList<Role>();
+        var all = new ArrayList<NodeRole>();
         entries.forEach((name, entry) -> {
             entry.fields().refuse("needs `compose:`", List.of("services"));
             int count = entry.fields()
@@ -63,7 +63,7 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, Lis
                     .find("nodes")
                     .map(RoleFields::count)
                     .orElse(1);
-            all.add(entry.checked(() -> Role.of(Roles.requireName(name), count)));
+            all.add(entry.checked(() -> NodeRole.of(Roles.requireName(name), count)));
         });
         Roles roles = field.checked(() -> Roles.of(all));
         RoleFields.requireSize(field, roles);

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.docker.system.Launch;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -130,7 +130,7 @@ record Placeholders(
 
     private Stream<NodeName> listed(String list) {
         if (list.startsWith(OF_ROLE)) {
-            Role role = roles.named(list.split(":", 3)[1]).orElseThrow();
+            NodeRole role = roles.named(list.split(":", 3)[1]).orElseThrow();
             return nodes.stream().filter(node -> roles.roleOf(node).stream().anyMatch(role::equals));
         }
         return group.stream().filter(node -> list.equals("all") || !node.equals(self));
@@ -164,7 +164,7 @@ record Placeholders(
     }
 
     /** Nodes that have joined follow those with which the run began. */
-    private static int number(Role role, NodeName node) {
+    private static int number(NodeRole role, NodeName node) {
         return role.nodes().contains(node)
                 ? role.nodes().indexOf(node) + 1
                 : role.nodes().size() + Integer.parseInt(node.value().replaceFirst(".*[^0-9]", ""));

@@ -18,7 +18,7 @@ import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 
 class RolesRunTest {
 
-    private static final Roles ROLES = Roles.of(
-                    List.of(Role.of("db", 3), Role.of("etcd", 3), Role.of("proxy", 1), Role.of("monitor", 1)))
+    private static final Roles ROLES = Roles.of(List.of(
+                    NodeRole.of("db", 3), NodeRole.of("etcd", 3), NodeRole.of("proxy", 1), NodeRole.of("monitor", 1)))
             .withServing(List.of("proxy"))
             .withSpared(List.of("monitor"));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.verdict.FailureSignature;
 import io.ordeal.nemesis.schedule.Schedule;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShrinkingRolesTest {
 
     private static final FailureSignature FAILURE = new FailureSignature("lost write");
-    private static final Roles ROLES = Roles.of(List.of(Role.of("db", 3), Role.of("proxy", 2)));
+    private static final Roles ROLES = Roles.of(List.of(NodeRole.of("db", 3), NodeRole.of("proxy", 2)));
 
     private static final TestPlan PLAN = TestPlan.builder()
             .roles(ROLES)

@@ -4,7 +4,7 @@ import io.ordeal.nemesis.fault.DiskFault.FileDamage;
 import io.ordeal.nemesis.fault.TargetResolver.Selection;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ public final class DamagedMinority {
                     view.nodes(), TargetResolver.largestMinority(view.nodes().size())));
         }
         var roles = new ArrayList<Replicas>();
-        for (Role role : view.roles().all()) {
+        for (NodeRole role : view.roles().all()) {
             List<NodeName> nodes = view.nodesOf(role);
             boolean isMeant =
                     !(target instanceof Target.OfRole part) || part.role().equals(role.name());

@@ -1,7 +1,7 @@
 package io.ordeal.nemesis.fault;
 
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class FaultNames {
     }
 
     private static Optional<String> ofRole(Fault fault, String name, Roles roles) {
-        Optional<Role> role = roles.named(name);
+        Optional<NodeRole> role = roles.named(name);
         if (role.isEmpty()) {
             return Optional.of("names the role %s, but %s"
                     .formatted(
@@ -91,7 +91,7 @@ public final class FaultNames {
         var seen = new TreeSet<NodeName>();
         return groups.stream()
                 .flatMap(group -> group.stream()
-                        .flatMap(name -> roles.named(name.value()).map(Role::nodes).orElse(List.of(name)).stream())
+                        .flatMap(name -> roles.named(name.value()).map(NodeRole::nodes).orElse(List.of(name)).stream())
                         .distinct())
                 .filter(node -> !seen.add(node))
                 .findFirst()

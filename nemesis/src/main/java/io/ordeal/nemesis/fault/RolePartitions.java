@@ -2,7 +2,7 @@ package io.ordeal.nemesis.fault;
 
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,7 +55,7 @@ record RolePartitions(ClusterView view, RandomGenerator random) {
 
     /** Returns a node with as many others of its role as the role can lose. */
     private List<NodeName> withMinority(NodeName leader) {
-        Role role = view.roles().roleOf(leader).orElseThrow();
+        NodeRole role = view.roles().roleOf(leader).orElseThrow();
         List<NodeName> members = view.nodesOf(role);
         return Stream.concat(Stream.of(leader), new RoleTargets(view, random).shuffled(members).stream())
                 .distinct()

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +43,7 @@ record RoleTargets(ClusterView view, RandomGenerator random) {
                 nodes.stream().filter(node -> !view.roles().isSpared(node)).toList(), random);
     }
 
-    List<NodeName> within(Role role, List<NodeName> nodes) {
+    List<NodeName> within(NodeRole role, List<NodeName> nodes) {
         return nodes.stream().filter(view.nodesOf(role)::contains).toList();
     }
 
@@ -62,7 +62,7 @@ record RoleTargets(ClusterView view, RandomGenerator random) {
         };
     }
 
-    private TargetResolver.Selection select(Target.Selector selector, Role role, List<NodeName> nodes) {
+    private TargetResolver.Selection select(Target.Selector selector, NodeRole role, List<NodeName> nodes) {
         int size = view.nodesOf(role).size();
         return switch (selector) {
             case LEADER ->
@@ -105,7 +105,7 @@ record RoleTargets(ClusterView view, RandomGenerator random) {
     private TargetResolver.Selection minorities(List<NodeName> nodes) {
         var selected = new ArrayList<NodeName>();
         boolean canLose = false;
-        for (Role role : view.roles().all()) {
+        for (NodeRole role : view.roles().all()) {
             List<NodeName> members = view.nodesOf(role);
             int room = role.canLose(members.size());
             canLose |= room > 0 && !members.stream().allMatch(view.roles()::isSpared);

@@ -6,7 +6,7 @@ import io.ordeal.nemesis.fault.PartitionShape;
 import io.ordeal.nemesis.fault.PartitionSpec;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ final class RoleAims {
     /** Once all roles have had a fault, one fault in this many is left as it was drawn, for the whole cluster. */
     private static final int UNAIMED = 3;
 
-    private final List<Role> roles;
+    private final List<NodeRole> roles;
     private final List<List<NodeName>> pairs = new ArrayList<>();
     private final RandomGenerator random;
     private int aimed;
@@ -33,7 +33,7 @@ final class RoleAims {
     private boolean hasImpaired;
 
     /** @param roles at least two, none of them spared */
-    RoleAims(List<Role> roles, RandomGenerator random) {
+    RoleAims(List<NodeRole> roles, RandomGenerator random) {
         var shuffled = new ArrayList<>(roles);
         Collections.shuffle(shuffled, random);
         this.roles = shuffled;
@@ -77,7 +77,7 @@ final class RoleAims {
         return changed;
     }
 
-    private Fault aimedAt(Role role, Fault fault) {
+    private Fault aimedAt(NodeRole role, Fault fault) {
         return switch (fault) {
             case Fault.Partition(PartitionSpec spec) ->
                 spec instanceof PartitionShape shape ? new Fault.Partition(fitted(shape, role)) : fault;
@@ -94,7 +94,7 @@ final class RoleAims {
     }
 
     /** Half of the faults of all nodes stay so: only a power failure of all nodes shows that no role has synced a write. */
-    private Target within(Role role, Target target) {
+    private Target within(NodeRole role, Target target) {
         if (!(target instanceof Target.Selector selector)
                 || (selector == Target.Selector.ALL && random.nextBoolean())) {
             return target;
@@ -105,7 +105,7 @@ final class RoleAims {
     }
 
     /** Most shapes need three nodes. */
-    private static PartitionSpec fitted(PartitionShape shape, Role role) {
+    private static PartitionSpec fitted(PartitionShape shape, NodeRole role) {
         return role.nodes().size() == 1
                 ? new PartitionSpec.Between(Target.named(role.name()), Target.Selector.ALL, true)
                 : new PartitionSpec.OfRole(role.nodes().size() == 2 ? PartitionShape.ISOLATE_ONE : shape, role.name());

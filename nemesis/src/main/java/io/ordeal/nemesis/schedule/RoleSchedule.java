@@ -1,6 +1,6 @@
 package io.ordeal.nemesis.schedule;
 
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ public final class RoleSchedule {
     private final RoleAims aims;
     private int drawn;
 
-    private RoleSchedule(List<FaultPackage> packages, List<Role> roles, RandomGenerator random) {
+    private RoleSchedule(List<FaultPackage> packages, List<NodeRole> roles, RandomGenerator random) {
         this.packages = ordered(packages, random);
         this.roles = roles.size();
         this.random = random;
@@ -38,7 +38,7 @@ public final class RoleSchedule {
 
     /** Draws as {@link Schedule#draw(List, Duration, double, long)} does, unless several roles get faults. */
     public static Schedule draw(List<FaultPackage> packages, Roles roles, Duration run, double density, long seed) {
-        List<Role> exposed = exposed(roles);
+        List<NodeRole> exposed = exposed(roles);
         if (!roles.all().isEmpty() && exposed.isEmpty()) {
             return Schedule.NONE;
         }
@@ -53,7 +53,7 @@ public final class RoleSchedule {
         return exposed(roles).size() > 1;
     }
 
-    private static List<Role> exposed(Roles roles) {
+    private static List<NodeRole> exposed(Roles roles) {
         return roles.all().stream()
                 .filter(role -> !role.nodes().stream().allMatch(roles::isSpared))
                 .toList();

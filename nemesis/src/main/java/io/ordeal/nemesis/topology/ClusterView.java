@@ -64,7 +64,7 @@ public record ClusterView(
     }
 
     /** Returns the nodes that a role has now. */
-    public List<NodeName> nodesOf(Role role) {
+    public List<NodeName> nodesOf(NodeRole role) {
         return nodes.stream()
                 .filter(node -> roles.roleOf(node).equals(Optional.of(role)))
                 .toList();

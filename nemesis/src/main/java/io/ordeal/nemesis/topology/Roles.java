@@ -23,7 +23,11 @@ import java.util.stream.Stream;
  * @param changingRole the role whose members change under {@code member} faults; empty if none is named
  */
 public record Roles(
-        List<Role> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised, String changingRole) {
+        List<NodeRole> all,
+        List<NodeName> serving,
+        List<NodeName> spared,
+        List<NodeName> supervised,
+        String changingRole) {
 
     public static final Roles NONE = new Roles(List.of(), List.of(), List.of(), List.of());
 
@@ -37,14 +41,14 @@ public record Roles(
         supervised = List.copyOf(new TreeSet<>(supervised));
         var nodes = new TreeSet<NodeName>();
         var names = new TreeSet<String>();
-        for (Role role : all) {
+        for (NodeRole role : all) {
             require(names.add(requireName(role.name())), "there are two roles with the name " + role.name());
             for (NodeName node : role.nodes()) {
                 requireName(node.value());
                 require(nodes.add(node), "there are two nodes with the name " + node);
             }
         }
-        for (Role role : all) {
+        for (NodeRole role : all) {
             var same = new NodeName(role.name());
             require(
                     !nodes.contains(same) || role.nodes().equals(List.of(same)),
@@ -56,7 +60,7 @@ public record Roles(
         require(all.isEmpty() || !serving.isEmpty(), "no node serves clients");
     }
 
-    public Roles(List<Role> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised) {
+    public Roles(List<NodeRole> all, List<NodeName> serving, List<NodeName> spared, List<NodeName> supervised) {
         this(all, serving, spared, supervised, "");
     }
 
@@ -80,7 +84,7 @@ public record Roles(
     }
 
     /** Returns roles whose nodes all serve clients and get faults. */
-    public static Roles of(List<Role> all) {
+    public static Roles of(List<NodeRole> all) {
         return new Roles(
                 all, all.stream().flatMap(role -> role.nodes().stream()).toList(), List.of(), List.of());
     }
@@ -90,12 +94,12 @@ public record Roles(
         return all.stream().flatMap(role -> role.nodes().stream()).sorted().toList();
     }
 
-    public Optional<Role> named(String role) {
+    public Optional<NodeRole> named(String role) {
         return all.stream().filter(each -> each.name().equals(role)).findFirst();
     }
 
     /** Returns the role of a node, also of one that has joined. */
-    public Optional<Role> roleOf(NodeName node) {
+    public Optional<NodeRole> roleOf(NodeName node) {
         return all.stream()
                 .filter(role -> role.nodes().contains(node))
                 .findFirst()
@@ -113,7 +117,7 @@ public record Roles(
 
     private List<NodeName> resolve(String name) {
         return named(name)
-                .map(Role::nodes)
+                .map(NodeRole::nodes)
                 .or(() -> nodes().stream()
                         .filter(node -> node.value().equals(name))
                         .findFirst()
@@ -168,7 +172,7 @@ public record Roles(
 
     /** Returns the role whose members change under {@code member} faults. */
     public Optional<String> changing() {
-        return named(changingRole).map(Role::name);
+        return named(changingRole).map(NodeRole::name);
     }
 
     /** Lets {@code member} faults add and remove only nodes of this role. */
@@ -176,7 +180,7 @@ public record Roles(
         return new Roles(all, serving, spared, supervised, required(role).name());
     }
 
-    private Role required(String role) {
+    private NodeRole required(String role) {
         return named(role)
                 .orElseThrow(() ->
                         new IllegalArgumentException("there is no role \"%s\"; there are %s".formatted(role, text())));
@@ -184,9 +188,9 @@ public record Roles(
 
     /** Sets how many of its nodes a role needs. */
     public Roles withNeed(String role, int needs) {
-        Role old = required(role);
+        NodeRole old = required(role);
         var changed = new ArrayList<>(all);
-        changed.set(all.indexOf(old), new Role(role, old.nodes(), needs));
+        changed.set(all.indexOf(old), new NodeRole(role, old.nodes(), needs));
         return new Roles(changed, serving, spared, supervised, changingRole);
     }
 
@@ -194,7 +198,7 @@ public record Roles(
     public Roles withGroup(String role, Collection<String> names) {
         List<NodeName> nodes = resolve(names);
         var changed = new ArrayList<>(remaining(nodes));
-        changed.add(Role.of(role, nodes));
+        changed.add(NodeRole.of(role, nodes));
         return new Roles(changed, serving, spared, supervised, changingRole);
     }
 
@@ -210,13 +214,13 @@ public record Roles(
     }
 
     /** A role that loses nodes needs a majority of the others. */
-    private List<Role> remaining(Collection<NodeName> gone) {
-        var roles = new ArrayList<Role>();
-        for (Role role : all) {
+    private List<NodeRole> remaining(Collection<NodeName> gone) {
+        var roles = new ArrayList<NodeRole>();
+        for (NodeRole role : all) {
             List<NodeName> left =
                     role.nodes().stream().filter(node -> !gone.contains(node)).toList();
             if (!left.isEmpty()) {
-                roles.add(left.equals(role.nodes()) ? role : Role.of(role.name(), left));
+                roles.add(left.equals(role.nodes()) ? role : NodeRole.of(role.name(), left));
             }
         }
         return roles;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RoleFaultsTest {
 
-    private static final Roles ROLES = Roles.of(
-                    List.of(Role.of("db", 3), Role.of("etcd", 5), Role.of("proxy", 1), Role.of("monitor", 1)))
+    private static final Roles ROLES = Roles.of(List.of(
+                    NodeRole.of("db", 3), NodeRole.of("etcd", 5), NodeRole.of("proxy", 1), NodeRole.of("monitor", 1)))
             .withServing(List.of("proxy"))
             .withSpared(List.of("monitor"));
 

@@ -6,7 +6,7 @@ import io.ordeal.docker.compose.ComposeProject;
 import io.ordeal.docker.compose.ComposeService;
 import io.ordeal.docker.compose.ComposeSystem;
 import io.ordeal.docker.system.ContainerSettings.Mount;
-import io.ordeal.nemesis.topology.Role;
+import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,11 +53,11 @@ public final class StoreFileDraft {
 
     /** @param files the Compose files, relative to the store file */
     public String text(List<String> files, List<String> profiles, List<String> without) {
-        List<Role> serving = serving();
+        List<NodeRole> serving = serving();
         ComposeService first = services(serving.getFirst()).getFirst();
         boolean isEverywhere = store.map(known -> known.servesEverywhere(first)).orElse(true);
         List<String> names = isEverywhere
-                ? serving.stream().map(Role::name).toList()
+                ? serving.stream().map(NodeRole::name).toList()
                 : List.of(serving.getFirst().nodes().getFirst().value());
         boolean hasSeveralNodes = roles.resolve(names).size() > 1;
         return """
@@ -85,20 +85,20 @@ public final class StoreFileDraft {
                 rolesSection(serving));
     }
 
-    private List<ComposeService> services(Role role) {
+    private List<ComposeService> services(NodeRole role) {
         return project.services().stream()
                 .filter(service -> !Collections.disjoint(
                         role.nodes(),
-                        Role.of(service.name(), service.replicas()).nodes()))
+                        NodeRole.of(service.name(), service.replicas()).nodes()))
                 .toList();
     }
 
-    private Optional<KnownStore> storeOf(Role role) {
+    private Optional<KnownStore> storeOf(NodeRole role) {
         return KnownStore.of(services(role).getFirst());
     }
 
     /** Without a known store, clients probably use a service with a port for which no other service waits. */
-    private List<Role> serving() {
+    private List<NodeRole> serving() {
         if (store.isPresent()) {
             return roles.all().stream()
                     .filter(role -> storeOf(role).equals(store))
@@ -107,17 +107,17 @@ public final class StoreFileDraft {
         }
         return List.of(Collections.max(
                 roles.all(),
-                Comparator.comparing((Role role) -> !isMonitor(role))
+                Comparator.comparing((NodeRole role) -> !isMonitor(role))
                         .thenComparing(
                                 role -> !services(role).getFirst().ports().isEmpty())
                         .thenComparing(role -> !isAwaited(role))));
     }
 
-    private static boolean isMonitor(Role role) {
+    private static boolean isMonitor(NodeRole role) {
         return role.name().matches(MONITORS);
     }
 
-    private boolean isAwaited(Role role) {
+    private boolean isAwaited(NodeRole role) {
         List<String> own = services(role).stream().map(ComposeService::name).toList();
         return roles.all().stream()
                 .filter(other -> !other.equals(role) && !isMonitor(other))
@@ -127,10 +127,10 @@ public final class StoreFileDraft {
                 .anyMatch(dependency -> own.contains(dependency.service()));
     }
 
-    private String rolesSection(List<Role> serving) {
+    private String rolesSection(List<NodeRole> serving) {
         List<String> monitors = roles.all().stream()
                 .filter(role -> isMonitor(role) && !serving.contains(role))
-                .map(Role::name)
+                .map(NodeRole::name)
                 .toList();
         return """
                 # needs: how many of a role's nodes the store needs to serve clients. data: the folder that disk faults hit.
@@ -143,7 +143,7 @@ public final class StoreFileDraft {
                         monitors.isEmpty() ? "# spare: [NAME]" : "spare: " + list(monitors));
     }
 
-    private String entry(Role role) {
+    private String entry(NodeRole role) {
         List<ComposeService> services = services(role);
         List<String> volumes = services.stream()
                 .flatMap(service -> service.settings().mounts().stream())

@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
  * @param nodes with which a run begins
  * @param needs how many of them the cluster needs to serve clients; 0 if it can do without all of them
  */
-public record Role(String name, List<NodeName> nodes, int needs) {
+public record NodeRole(String name, List<NodeName> nodes, int needs) {
 
     /** @throws IllegalArgumentException if it has no nodes, or needs more than it has */
-    public Role {
+    public NodeRole {
         nodes = nodes.stream().sorted().distinct().toList();
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("the role " + name + " has no nodes");
@@ -24,12 +24,12 @@ public record Role(String name, List<NodeName> nodes, int needs) {
     }
 
     /** Returns a role that needs a majority of its nodes. */
-    public static Role of(String name, List<NodeName> nodes) {
-        return new Role(name, nodes, nodes.size() / 2 + 1);
+    public static NodeRole of(String name, List<NodeName> nodes) {
+        return new NodeRole(name, nodes, nodes.size() / 2 + 1);
     }
 
     /** Returns a role whose only node has its name, or whose nodes are {@code name-1}, {@code name-2} and so on. */
-    public static Role of(String name, int count) {
+    public static NodeRole of(String name, int count) {
         return of(
                 name,
                 count == 1
