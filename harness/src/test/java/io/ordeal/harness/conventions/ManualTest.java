@@ -70,7 +70,7 @@ class ManualTest {
     @Test
     void namedTypesAndMethodsExist() throws IOException {
         var missing = new ArrayList<String>();
-        for (String page : List.of("architecture.md", "contributing.md")) {
+        for (String page : List.of("architecture.md", "extending.md", "contributing.md")) {
             for (var code : CODE.matcher(Files.readString(ROOT.resolve("docs").resolve(page)))
                     .results()
                     .toList()) {
