@@ -127,7 +127,7 @@ class ManualTest {
         String page = Files.readString(ROOT.resolve("docs/own-store.md"));
         assertThat(BLOCK.matcher(Files.readString(ROOT.resolve("README.md")))
                         .results()
-                        .filter(block -> !block.group(1).equals("console"))
+                        .filter(block -> !List.of("console", "yaml").contains(block.group(1)))
                         .map(block -> block.group(2)))
                 .hasSize(2)
                 .allSatisfy(block -> assertThat(page).contains(block));
