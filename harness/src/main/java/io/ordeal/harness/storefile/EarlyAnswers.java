@@ -21,7 +21,7 @@ final class EarlyAnswers {
 
     private static final Pattern WORDS = Pattern.compile(
             "connect|refused|unavailable|unreachable|not (yet )?(ready|initiali[sz]ed|available)|time[d ]*out|deadline"
-                    + "|start(ing|up)|initiali[sz]ing|loading|recovery|read.only|try again|leader|quorum|\\belect"
+                    + "|start(ing|up)|initiali[sz]ing|loading|recovery|read.only|standby|try again|leader|quorum|\\belect"
                     + "|\\b(no|not)\\W?(the |a |writable ?)?(primary|master)|clusterdown|\\b50[234]\\b",
             Pattern.CASE_INSENSITIVE);
 
