@@ -7,6 +7,7 @@ import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.nemesis.topology.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,6 +91,37 @@ final class MountPlan {
                                 || declared.apply(service).contains(target)));
     }
 
+    /** Returns a line for each bind mount that lies in a folder to which another service writes. Each is copied on its own. */
+    List<String> warnings() {
+        return system.services().stream()
+                .flatMap(service -> binds(service).flatMap(bind -> warning(service, bind).stream()))
+                .toList();
+    }
+
+    private Optional<String> warning(Service service, Mount.Bind inner) {
+        return system.services().stream()
+                .filter(other -> !other.name().equals(service.name()))
+                .flatMap(other -> binds(other)
+                        .filter(outer -> !outer.isReadOnly()
+                                && !outer.source().equals(inner.source())
+                                && inner.source().startsWith(outer.source()))
+                        .map(outer ->
+                                "%s does not see in %s what %s writes to %s, since each gets its own copy. If it must, mount %s in both"
+                                        .formatted(
+                                                service.name(),
+                                                inner.target(),
+                                                other.name(),
+                                                outer.target(),
+                                                outer.source())))
+                .findFirst();
+    }
+
+    private static Stream<Mount.Bind> binds(Service service) {
+        return service.settings().mounts().stream()
+                .filter(Mount.Bind.class::isInstance)
+                .map(Mount.Bind.class::cast);
+    }
+
     /** Returns the folder that the disk faults of a container hit. */
     DataFolder dataFolder(NodeName container) {
         Service service = system.serviceOf(container);
@@ -103,6 +135,11 @@ final class MountPlan {
                         .isPresent()) {
             return new DataFolder("", Optional.of(named.get() + " is read-only or in memory"));
         }
+        Optional<Mount> around =
+                named.flatMap(folder -> mountAround(service, folder)).filter(this::canHoldData);
+        if (around.isPresent()) {
+            return dataFolderOn(around.get());
+        }
         List<String> folders = named.map(List::of).orElseGet(() -> candidates(service));
         if (folders.size() == 1) {
             return new DataFolder(folders.getFirst(), Optional.empty());
@@ -110,6 +147,33 @@ final class MountPlan {
         String found = folders.isEmpty() ? "no volume of its own" : "several volumes, " + String.join(", ", folders);
         return new DataFolder(
                 "", Optional.of("it has %s; name the folder with its data as the `data` of its role".formatted(found)));
+    }
+
+    /** A power failure knows only the syncs of its own node, so it would drop data that another node has synced. */
+    private DataFolder dataFolderOn(Mount mount) {
+        Optional<Object> source = source(mount);
+        List<String> writers = system.services().stream()
+                .filter(service -> source.isPresent()
+                        && service.settings().mounts().stream()
+                                .anyMatch(other -> source(other).equals(source) && canHoldData(other)))
+                .flatMap(service -> service.containers().stream())
+                .filter(node -> system.roles().roleOf(node).isPresent())
+                .map(NodeName::value)
+                .toList();
+        if (writers.size() <= 1) {
+            return new DataFolder(mount.target(), Optional.empty());
+        }
+        return new DataFolder(
+                "",
+                Optional.of("%s can all write to the volume at %s; mount it read-only where it is only read, and name jobs in `once`"
+                        .formatted(String.join(", ", writers), mount.target())));
+    }
+
+    /** Returns the mount that a folder lies in. A volume of its own for the folder would hide what the mount has there. */
+    private static Optional<Mount> mountAround(Service service, String folder) {
+        return service.settings().mounts().stream()
+                .filter(mount -> (folder + "/").startsWith(mount.target() + "/"))
+                .max(Comparator.comparingInt(mount -> mount.target().length()));
     }
 
     private List<String> candidates(Service service) {

@@ -132,6 +132,7 @@ final class ServiceVolumes {
      * @param image any image, for a container that never runs
      */
     void fill(String image, Consumer<String> progress) {
+        plan.warnings().forEach(progress);
         var binds = new ArrayList<Bind>();
         try (var archive = new FileArchive()) {
             sources.forEach((source, mount) -> {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,16 +22,20 @@ class MountPlanTest {
     Path folder;
 
     private MountPlan plan(String mounts, String... declared) throws IOException {
+        return plan(mounts, Map.of(), declared);
+    }
+
+    private MountPlan plan(String mounts, Map<String, String> data, String... declared) throws IOException {
         Files.createDirectories(folder.resolve("there"));
         Path file = Files.writeString(folder.resolve("compose.yaml"), """
                 services:
                   db: {image: db, volumes: [%s]}
-                  backup: {image: backup, volumes: ["common:/in"]}
-                volumes: {one: {}, two: {}, common: {}}
+                  backup: {image: backup, volumes: ["common:/in", "watched:/watch:ro", "./keys:/keys"]}
+                volumes: {one: {}, two: {}, common: {}, watched: {}}
                 """.formatted(mounts));
         ComposeProject project =
                 ComposeFile.parse(ComposeFile.resolve(List.of(file), folder, Map.of(), List.of()), folder);
-        var use = new ComposeSystem.Use(80, "", List.of(), Map.of());
+        var use = new ComposeSystem.Use(80, "", List.of(), data);
         return new MountPlan(
                 ComposeSystem.of("store.yaml", project, ComposeSystem.roles(project, List.of()), use),
                 _ -> List.of(declared));
@@ -68,5 +73,32 @@ class MountPlanTest {
     void diskFaultsHitTheVolumeThatOnlyThisNodeHasForItsData(String mounts, String declared, String data)
             throws IOException {
         assertThat(plan(mounts, declared).dataFolder(new NodeName("db")).path()).isEqualTo(data);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            common:/data            | /data      | ''
+            common:/data            | /data/db   | ''
+            watched:/data           | /data      | /data
+            one:/v                  | /v/db      | /v
+            one:/v, two:/v/db       | /v/db/wal  | /v/db
+            one:/v                  | /var       | /var
+            ./there:/app            | /app/state | /app/state
+            """)
+    void namedFolderHidesNoVolumeAndHasNoOtherWriter(String mounts, String named, String data) throws IOException {
+        assertThat(plan(mounts, Map.of("db", named))
+                        .dataFolder(new NodeName("db"))
+                        .path())
+                .isEqualTo(data);
+    }
+
+    @Test
+    void bindInsideTheFolderOfAnotherServiceGetsAWarning() throws IOException {
+        assertThat(plan("'./keys/db:/run/keys:ro'").warnings())
+                .singleElement()
+                .asString()
+                .startsWith("db does not see in /run/keys what backup writes to /keys");
+        assertThat(plan("'./keys:/run/keys:ro', './there:/a', './there/b:/b'").warnings())
+                .isEmpty();
     }
 }
