@@ -82,6 +82,9 @@ final class ServiceStart {
         long reported = System.nanoTime();
         long busy = reported;
         for (List<Container> pending = containers; !pending.isEmpty(); pending = pending()) {
+            if (isShuttingDown()) {
+                throw new DockerProblem("interrupted while the services were starting");
+            }
             Parallel.each(containers, Container::advance);
             if (!pending.stream().allMatch(Container::isSilent)) {
                 busy = System.nanoTime();
@@ -104,6 +107,16 @@ final class ServiceStart {
                 process.expectNoPort();
             }
         });
+    }
+
+    /** Returns whether a signal is ending the JVM. A start may take longer than the JVM waits for containers to be removed. */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 
     private List<Container> pending() {

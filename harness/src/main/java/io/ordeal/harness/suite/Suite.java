@@ -1,5 +1,6 @@
 package io.ordeal.harness.suite;
 
+import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.runner.EndedRun;
 import io.ordeal.harness.runner.EndedRun.Outcome;
@@ -140,6 +141,9 @@ public final class Suite implements AutoCloseable {
                             folder.path(),
                             (soFar, run) -> onEnd(soFar, run, listener))
                     .perform(() -> interrupt.getAsBoolean() || isOver());
+        } catch (ClusterException e) {
+            // A signal ends the start of a cluster.
+            failure = interrupt.getAsBoolean() ? failure : Optional.of(e);
         } catch (IOException | RuntimeException e) {
             failure = Optional.of(e);
         }
