@@ -165,8 +165,9 @@ final class MountPlan {
         }
         return new DataFolder(
                 "",
-                Optional.of("%s can all write to the volume at %s; mount it read-only where it is only read, and name jobs in `once`"
-                        .formatted(String.join(", ", writers), mount.target())));
+                Optional.of(
+                        "%s can all write to the volume at %s; mount it read-only where it is only read, and name jobs in `once`"
+                                .formatted(String.join(", ", writers), mount.target())));
     }
 
     /** Returns the mount that a folder lies in. A volume of its own for the folder would hide what the mount has there. */

@@ -82,7 +82,9 @@ public interface SystemUnderTest {
         default Optional<String> refusal(Fault fault) {
             return SystemUnderTest.super
                     .refusal(fault)
-                    .map(_ -> "such faults work only with the stores that Ordeal brings with it");
+                    .map(_ -> fault instanceof Fault.OfMembers
+                            ? "such faults need the field `members` in a store file"
+                            : "such faults work only with the stores that Ordeal brings with it");
         }
     }
 

@@ -241,7 +241,7 @@ final class SuiteCommand extends Subcommand {
                             .build());
             for (String set : faults.isEmpty() ? usual : faults) {
                 for (String packages : packages(own.orElse(system), set, lines::add)) {
-                    for (String workload : workloads.isEmpty() ? allWorkloads(system) : workloads) {
+                    for (String workload : workloads.isEmpty() ? allWorkloads(system, lines::add) : workloads) {
                         if (isPossible(system.toBuilder().workload(workload).build(), packages, lines::add)) {
                             combinations.add(
                                     new Combination(workload, system.system(), system.definition(), packages, own));
@@ -254,12 +254,12 @@ final class SuiteCommand extends Subcommand {
         return combinations.stream().distinct().toList();
     }
 
-    private static List<String> allWorkloads(TestPlan system) {
+    private static List<String> allWorkloads(TestPlan system, Consumer<String> notes) {
         return system.definition().isEmpty()
                 ? Clusters.system(system).workloads(system).stream()
                         .map(Workload::name)
                         .toList()
-                : List.of(TestPlan.DEFAULT_WORKLOAD);
+                : List.of(SystemFile.workload(system, notes));
     }
 
     /** Returns the sets of fault packages that a value of {@code --faults} stands for. */

@@ -8,12 +8,15 @@ import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.storefile.StoreText;
+import io.ordeal.harness.workload.DataKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The value of {@code --system}: the name of a system, or a file that describes a store of the user's own. */
 final class SystemFile {
@@ -28,6 +31,27 @@ final class SystemFile {
             kinds.retainAll(Clusters.system(plan).kinds());
         }
         return kinds;
+    }
+
+    /**
+     * Returns the workload for a system if no option names one. That is the usual one, unless a file describes only other types of
+     * data.
+     *
+     * @param notes gets a line if it is not the usual one
+     */
+    static String workload(TestPlan plan, Consumer<String> notes) {
+        List<DataKind> kinds = Clusters.system(plan).workloads(plan).stream()
+                .flatMap(workload -> DataKind.of(workload).stream())
+                .toList();
+        if (plan.definition().isEmpty() || kinds.isEmpty() || kinds.contains(DataKind.KEYS)) {
+            return TestPlan.DEFAULT_WORKLOAD;
+        }
+        String name = kinds.contains(DataKind.SETS)
+                ? "set"
+                : kinds.getFirst().weakest().name();
+        notes.accept("%s describes no keys, so the workload is %s; --workload chooses another"
+                .formatted(plan.system(), name));
+        return name;
     }
 
     /**

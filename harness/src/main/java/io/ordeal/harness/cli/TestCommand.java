@@ -110,8 +110,8 @@ final class TestCommand extends Subcommand {
             converter = WorkloadConverter.class,
             description =
                     "Operations and checkers: ${COMPLETION-CANDIDATES}. A system supports only some of them. The workloads of a comma-separated list run together; with all, each seed chooses a mixture (default "
-                            + TestPlan.DEFAULT_WORKLOAD + ")")
-    private String workload = TestPlan.DEFAULT_WORKLOAD;
+                            + TestPlan.DEFAULT_WORKLOAD + ", or what a store file without keys describes)")
+    private Optional<String> workload = Optional.empty();
 
     @Option(
             names = "--faults",
@@ -169,12 +169,8 @@ final class TestCommand extends Subcommand {
         ClusterKind cluster = run.chooseCluster(SystemFile.clusters(List.of(system)), notes);
         long first = seed.orElseGet(() -> RunOptions.drawSeed());
         Optional<Schedule> given = schedule.map(TestCommand::read);
-        TestPlan chosen = run.settings(system)
-                .workload(workload)
-                .faults("none")
-                .cluster(cluster)
-                .build();
-        Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named(chosen));
+        TestPlan chosen = chosen(cluster, notes::add);
+        Swarm swarm = run.swarm(workload.equals(Optional.of(Workloads.ALL_NAMES)), named(chosen));
         TestPlan settings = schedule.isPresent() && namesDisk()
                 ? chosen.toBuilder().powerFailures(true).build()
                 : chosen;
@@ -198,6 +194,13 @@ final class TestCommand extends Subcommand {
             SeriesResults results = SeriesProgress.run(title, plans, limits, store.folder(), console);
             return console.exitCode(results.worst().exitCode());
         }
+    }
+
+    /** Returns the settings of the options and the store file, without faults. */
+    private TestPlan chosen(ClusterKind cluster, Consumer<String> notes) {
+        TestPlan.Builder plan = run.settings(system).faults("none").cluster(cluster);
+        return plan.workload(workload.orElseGet(() -> SystemFile.workload(plan.build(), notes)))
+                .build();
     }
 
     /** A schedule replaces the faults that are named, but not their power failures. */

@@ -51,9 +51,27 @@ class SystemFileTest {
         assertThat(refusal("ordeal", "--faults", "upgrade"))
                 .endsWith(
                         "upgrade: ordeal has a single version; the file of a store can name several: versions: [shop:1, shop:2]");
-        assertThat(refusal(file, "--faults", "member")).contains("member: such faults work only with the stores");
+        assertThat(refusal(file, "--faults", "member")).contains("member: such faults need the field `members`");
         Files.writeString(Path.of(file), SHOP.replace("8080", "http"));
         assertThat(refusal(file)).contains("shop.yaml: line 2: port: \"http\" is not a port");
+    }
+
+    @Test
+    void fileWithoutKeysIsTestedWithWhatItDescribes() throws Exception {
+        String set = "set: {add: POST /$key $value, read: GET /$key}\n";
+        String queue = "queue: {enqueue: POST /$key $value, dequeue: POST /$key/take}\n";
+        assertThat(workload(set)).isEqualTo("set");
+        assertThat(workload(queue)).isEqualTo("queue-at-least-once");
+        assertThat(workload(set + "read: GET /$key\nwrite: PUT /$key $value")).isEqualTo("register");
+        assertThat(workload("api: etcd-v3")).isEqualTo("register");
+    }
+
+    private String workload(String operations) throws Exception {
+        Path file = Files.writeString(folder.resolve("shop.yaml"), "image: shop:1\nport: 8080\n" + operations);
+        return SystemFile.workload(
+                SystemFile.set(TestPlan.builder().faults("none"), file.toString())
+                        .build(),
+                _ -> {});
     }
 
     @Test
