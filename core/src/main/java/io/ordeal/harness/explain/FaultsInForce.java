@@ -127,7 +127,8 @@ record FaultsInForce(Circumstances circumstances, Scene scene, List<FaultWindow>
 
     private static String text(FaultWindow window, String targets) {
         Fault fault = window.injection().fault();
-        String[] words = fault.text().split(" ", 3);
+        // The nodes that were hit stand in for the target, which may have three words: "leader of db".
+        String[] words = fault.text().replaceFirst("^(\\S+ \\S+) of \\S+", "$1").split(" ", 3);
         return switch (fault) {
             case Fault.Partition _ -> words[0] + " " + targets;
             case Fault.OnNodes _ ->

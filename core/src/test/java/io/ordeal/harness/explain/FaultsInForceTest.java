@@ -37,6 +37,14 @@ class FaultsInForceTest {
         assertThat(last(scenario)).isEqualTo("Faults between 0.830 s and 9.232 s: kill n1 (4.102 s to 5.205 s).");
     }
 
+    @Test
+    void nodeThatWasHitStandsInForATargetWithARole() {
+        var scenario = lostWrite()
+                .nemesis("kill leader of db", "n1", 4102, GONE)
+                .nemesis("start", "n1", 5205, Map.of("n1", "runs again"));
+        assertThat(last(scenario)).isEqualTo("Faults between 0.830 s and 9.232 s: kill n1 (4.102 s to 5.205 s).");
+    }
+
     /** The heal of several nodes ends when the slowest is back. */
     @Test
     void nodeIsBackWithItsFirstAnswer() {

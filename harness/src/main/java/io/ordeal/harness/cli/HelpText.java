@@ -33,7 +33,9 @@ final class HelpText {
             group(
                     "What is promised",
                     "checker model consistency assume independent initial nil-reads total accounts negative-balances"),
-            group("Limits", "time-limit recovery-limit availability fail-fast for max-failures memory algorithm"),
+            group(
+                    "Limits",
+                    "time-limit recovery-limit failover availability fail-fast for max-failures memory algorithm"),
             group(
                     "Many runs",
                     "seed seeds runs until-failure stop-after repeat shard control outside-only whole-server"),
