@@ -146,7 +146,9 @@ final class MountPlan {
         }
         String found = folders.isEmpty() ? "no volume of its own" : "several volumes, " + String.join(", ", folders);
         return new DataFolder(
-                "", Optional.of("it has %s; name the folder with its data as the `data` of its role".formatted(found)));
+                "",
+                Optional.of("%s has %s; if it keeps data, name the folder as the `data` of its role"
+                        .formatted(container, found)));
     }
 
     /** A power failure knows only the syncs of its own node, so it would drop data that another node has synced. */

@@ -93,6 +93,12 @@ class MountPlanTest {
     }
 
     @Test
+    void reasonNamesTheNodeWithoutData() throws IOException {
+        assertThat(plan("").dataFolder(new NodeName("db")).problem().orElseThrow())
+                .startsWith("db has no volume of its own");
+    }
+
+    @Test
     void bindInsideTheFolderOfAnotherServiceGetsAWarning() throws IOException {
         assertThat(plan("'./keys/db:/run/keys:ro'").warnings())
                 .singleElement()
