@@ -184,9 +184,13 @@ final class Availability {
     }
 
     private Finding notJudged(RunPhases phases) {
-        String why =
-                "there was no time of %s in which %s had no fault and nothing else changed; let faults and the run last longer"
-                        .formatted(ServiceLimits.text(limits.silence()), enough());
+        String why = "there was no time of %s in which %s had no fault and nothing else changed; %s"
+                .formatted(
+                        ServiceLimits.text(limits.silence()),
+                        enough(),
+                        plan.roles().equals(Roles.NONE)
+                                ? "let faults and the run last longer"
+                                : "let a kill or a pause last longer, since a partition does not count while a proxy reaches both sides");
         return new Finding(
                         NAME,
                         Verdict.UNKNOWN,

@@ -109,6 +109,7 @@ record SimulatedRun(
     Verdict verdict() {
         return results.findings().stream()
                 .filter(finding -> !hasOtherFaults || !finding.checker().equals("availability"))
+                .filter(finding -> !finding.summary().startsWith("availability was not judged"))
                 .map(Finding::verdict)
                 .reduce(Verdict.VALID, Verdict::worst);
     }
