@@ -9,6 +9,7 @@ import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.PartitionShape;
+import io.ordeal.nemesis.fault.PartitionSpec;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.NodeRole;
@@ -61,9 +62,19 @@ public final class UntestedParts {
     }
 
     private static boolean asksForLeader(Fault fault) {
-        return (fault instanceof Fault.OnNodes aimed && aimed.target().equals(Target.Selector.LEADER))
-                || (fault instanceof Fault.Partition(PartitionShape shape)
-                        && shape.name().contains("LEADER"));
+        if (fault instanceof Fault.Partition(PartitionSpec spec)) {
+            return switch (spec) {
+                case PartitionShape shape -> shape.name().contains("LEADER");
+                case PartitionSpec.OfRole ofRole -> ofRole.shape().name().contains("LEADER");
+                case PartitionSpec.Between between -> isLeader(between.from()) || isLeader(between.to());
+                case PartitionSpec.Groups _, PartitionSpec.Links _, Grudge _ -> false;
+            };
+        }
+        return fault instanceof Fault.OnNodes aimed && isLeader(aimed.target());
+    }
+
+    private static boolean isLeader(Target target) {
+        return (target instanceof Target.OfRole ofRole ? ofRole.selector() : target).equals(Target.Selector.LEADER);
     }
 
     /** Roles that the test has spared are left out. */

@@ -113,6 +113,14 @@ class ServiceByRoleTest {
     }
 
     @Test
+    void faultAtTheLeaderOfARoleIsAimedAtTheLeader() {
+        List<Finding> findings = UntestedParts.findings(
+                plan().build(),
+                down("kill leader of volume", "volume-1", 0).judged(plan()).windows());
+        assertThat(findings).map(Finding::checker).containsExactly("roles");
+    }
+
+    @Test
     void storeIsNotBlamedWhileOrdealHoldsASupervisedNodeDown() {
         var exited = new ExitedNode(new NodeName("filer"), 1, 1_500_000_000L);
         TestPlan.Builder plan = plan().roles(ROLES.withSupervised(List.of("filer")));

@@ -46,6 +46,22 @@ final class ClusterObserver {
         }
     }
 
+    /** Returns the nodes that have no data folder, or have never written to it. A disk fault would have no effect on them. */
+    static List<NodeName> stateless(Collection<ContainerNode> nodes) {
+        return Parallel.map(nodes, node -> Optional.of(node.name()).filter(_ -> !hasData(node))).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** A node counts as having data if that is not known for the moment. */
+    private static boolean hasData(ContainerNode node) {
+        try {
+            return node.disk().folderProblem().isEmpty() && node.disk().isWritten();
+        } catch (RuntimeException e) {
+            return true;
+        }
+    }
+
     /** Returns the nodes that claim to lead, the highest term first. */
     static List<NodeName> leaders(Collection<ContainerNode> running) {
         record Claim(NodeName node, long term) {}

@@ -313,18 +313,10 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
     @Override
     public void observe(Consumer<ClusterView> seen) {
         Thread.startVirtualThread(() -> {
-            ClusterView view = versions.addTo(ClusterObserver.view(nodes)).withoutDisk(stateless());
+            ClusterView view = versions.addTo(ClusterObserver.view(nodes))
+                    .withoutDisk(hasRoles() ? ClusterObserver.stateless(nodes.values()) : List.of());
             deliver(() -> seen.accept(view));
         });
-    }
-
-    /** Returns the nodes of a cluster with roles that have no data folder. */
-    private List<NodeName> stateless() {
-        return nodes.values().stream()
-                .filter(node -> setup.system() instanceof ServiceSystem
-                        && node.disk().folderProblem().isPresent())
-                .map(ContainerNode::name)
-                .toList();
     }
 
     @Override

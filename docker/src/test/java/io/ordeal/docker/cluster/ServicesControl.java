@@ -13,6 +13,7 @@ import io.ordeal.docker.system.NodeAccess.CommandResult;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.KillMode;
+import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
@@ -159,6 +160,12 @@ class ServicesControl {
 
     /** The gateways end at once while the database is down, and it needs a second to start. */
     private void checkFaults(DockerCluster cluster) {
+        var view = new AtomicReference<ClusterView>();
+        cluster.observe(view::set);
+        timeline.runUntil(() -> view.get() != null);
+        assertThat(view.get().withoutDisk())
+                .map(NodeName::value)
+                .containsExactlyInAnyOrder("edge", "gateway-1", "gateway-2");
         assertThat(cluster.setKills(KillMode.POWER_FAILURE)).isEmpty();
         assertThat(cluster.refusal(Fault.parse("disk db full"))).isEmpty();
         assertThat(inject(cluster, "kill db,gateway-1").tookEffect()).isTrue();

@@ -85,7 +85,7 @@ final class TargetResolver {
 
     private static String reason(NodeName node, ClusterView view) {
         if (view.running().contains(node)) {
-            return view.withoutDisk().contains(node) ? " has no data folder" : " leads already";
+            return view.withoutDisk().contains(node) ? " has no data" : " leads already";
         }
         return view.nodes().contains(node) ? " is down or paused already" : " is no member";
     }
