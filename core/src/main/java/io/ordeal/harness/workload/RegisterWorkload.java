@@ -16,6 +16,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
+import io.ordeal.nemesis.topology.Roles;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -87,9 +88,11 @@ public final class RegisterWorkload extends NamedWorkload {
                                 drawn(Kind.CAD, plan)),
                         List.of(3, 3, 1, 1))
                 : new Mix(functions().contains("cas") ? List.of(writes, drawn(Kind.CAS, plan)) : List.of(writes));
+        Generator choices = halfOnlyReading(drawn(Kind.READ, plan), updates);
+        boolean failsOver = !plan.roles().equals(Roles.NONE) || plan.failover().isPositive();
         return new Ops(
                 Collections.nCopies(plan.keys(), new KeyState(1, null)),
-                halfOnlyReading(drawn(Kind.READ, plan), updates));
+                failsOver && plan.keys() > 1 ? new ReadAfterOutage(false, choices) : choices);
     }
 
     /** Every client reads every register, which shows lost writes, and then writes it, which shows that it is served again. */
@@ -135,10 +138,44 @@ public final class RegisterWorkload extends NamedWorkload {
     private record Choice(Kind kind, int register) {}
 
     /**
+     * Reads the first register after an outage before it overwrites it. Otherwise the client that reconnects first could write all
+     * registers, and hide what a failover has lost.
+     *
+     * @param isInDoubt whether an operation on that register has gone wrong since it was last read
+     */
+    private record ReadAfterOutage(boolean isInDoubt, Generator choices) implements Generator {
+
+        @Override
+        public Next next(Context context) {
+            Next next = choices.next(context);
+            if (isInDoubt
+                    && next instanceof Next.Emit(Op op, Generator rest)
+                    && op.f().equals("write")
+                    && op.value() instanceof Choice(Kind _, int register)
+                    && register == 0) {
+                next = new Next.Emit(new Op(op.time(), op.process(), "read", new Choice(Kind.READ, 0)), rest);
+            }
+            return next.wrapped(rest -> new ReadAfterOutage(isInDoubt, rest));
+        }
+
+        /** A compare-and-set also fails in a healthy store, so that says nothing. */
+        @Override
+        public Generator after(Event event) {
+            if (!(event instanceof Completion end)
+                    || (end.outcome() == Outcome.FAIL && end.f().equals("cas"))
+                    || !(end.value() instanceof List<?> pair && "r0".equals(pair.getFirst()))) {
+                return this;
+            }
+            return new ReadAfterOutage(
+                    end.outcome() != Outcome.OK || (isInDoubt && !end.f().equals("read")), choices);
+        }
+    }
+
+    /**
      * Operations with values. Each value but null is written to a register at most once, which makes a history easy to check; a
      * compare-and-set expects a recent value, so that it often succeeds.
      *
-     * @param choices operations without values, which do not depend on events
+     * @param choices operations without values. Only {@link ReadAfterOutage} among them depends on events
      */
     private record Ops(List<KeyState> registers, Generator choices) implements Generator {
 
@@ -155,15 +192,16 @@ public final class RegisterWorkload extends NamedWorkload {
 
         @Override
         public Generator after(Event event) {
+            Generator informed = choices instanceof ReadAfterOutage ? choices.after(event) : choices;
             if (!(event instanceof Invocation || (event instanceof Completion end && end.outcome() == Outcome.OK))) {
-                return this;
+                return new Ops(registers, informed);
             }
             var keyed = KeyedValue.of(event.value());
             int number = Integer.parseInt(keyed.key().substring(1));
             Object value =
                     event.f().equals("cas") && keyed.value() instanceof List<?> pair ? pair.getLast() : keyed.value();
             KeyState changed = registers.get(number).after(event, value instanceof Long held ? held : null);
-            return new Ops(Parts.with(registers, number, changed), choices);
+            return new Ops(Parts.with(registers, number, changed), informed);
         }
     }
 

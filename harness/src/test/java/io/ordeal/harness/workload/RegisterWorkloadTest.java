@@ -16,9 +16,11 @@ import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +165,26 @@ class RegisterWorkloadTest {
 
     private static List<Event> run(int operations) {
         return Simulated.perfect(10, new Limit(operations, WORKLOAD.operations(plan(5))));
+    }
+
+    @Test
+    void storeThatFailsOverHasItsFirstRegisterReadBeforeItIsWrittenAgain() {
+        var plain = new RegisterWorkload(false);
+        var outage =
+                new Completion(0, 0, 0, Outcome.FAIL, "read", new KeyedValue("r0", null).pair(), Optional.of("down"));
+        for (int keys = 2; keys < 30; keys++) {
+            TestPlan plan =
+                    plan(keys).toBuilder().failover(Duration.ofSeconds(20)).build();
+            List<String> ofFirst =
+                    Simulated.perfect(
+                                    keys, new Limit(600, plain.operations(plan).after(outage)))
+                            .stream()
+                            .filter(event -> event instanceof Invocation
+                                    && KeyedValue.of(event.value()).key().equals("r0"))
+                            .map(Event::f)
+                            .toList();
+            assertThat(ofFirst).as("%s keys", keys).startsWith("read").contains("write");
+        }
     }
 
     @Test
