@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.MountableFile;
 
 /** What a test says about a real container that dies, is starved, keeps a lock, or accepts no client. */
+@Execution(ExecutionMode.CONCURRENT)
 class VerdictsControl {
 
     private static final Duration LIMIT = Duration.ofSeconds(8);
