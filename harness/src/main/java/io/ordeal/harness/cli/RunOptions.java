@@ -186,7 +186,7 @@ final class RunOptions {
         inFile = options;
     }
 
-    private boolean isGiven(String option) {
+    boolean isGiven(String option) {
         return inFile.contains(option)
                 || Objects.requireNonNull(command)
                         .commandLine()

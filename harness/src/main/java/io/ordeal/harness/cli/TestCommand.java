@@ -111,7 +111,7 @@ final class TestCommand extends Subcommand {
             description =
                     "Operations and checkers: ${COMPLETION-CANDIDATES}. A system supports only some of them. The workloads of a comma-separated list run together; with all, each seed chooses a mixture (default "
                             + TestPlan.DEFAULT_WORKLOAD + ", or what a store file without keys describes)")
-    private Optional<String> workload = Optional.empty();
+    private String workload = TestPlan.DEFAULT_WORKLOAD;
 
     @Option(
             names = "--faults",
@@ -170,7 +170,7 @@ final class TestCommand extends Subcommand {
         long first = seed.orElseGet(() -> RunOptions.drawSeed());
         Optional<Schedule> given = schedule.map(TestCommand::read);
         TestPlan chosen = chosen(cluster, notes::add);
-        Swarm swarm = run.swarm(workload.equals(Optional.of(Workloads.ALL_NAMES)), named(chosen));
+        Swarm swarm = run.swarm(workload.equals(Workloads.ALL_NAMES), named(chosen));
         TestPlan settings = schedule.isPresent() && namesDisk()
                 ? chosen.toBuilder().powerFailures(true).build()
                 : chosen;
@@ -199,7 +199,7 @@ final class TestCommand extends Subcommand {
     /** Returns the settings of the options and the store file, without faults. */
     private TestPlan chosen(ClusterKind cluster, Consumer<String> notes) {
         TestPlan.Builder plan = run.settings(system).faults("none").cluster(cluster);
-        return plan.workload(workload.orElseGet(() -> SystemFile.workload(plan.build(), notes)))
+        return plan.workload(run.isGiven("workload") ? workload : SystemFile.workload(plan.build(), notes))
                 .build();
     }
 
