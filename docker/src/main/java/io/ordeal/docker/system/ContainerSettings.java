@@ -104,7 +104,7 @@ public record ContainerSettings(
         String target();
 
         /**
-         * A volume, which each run makes anew.
+         * A volume. Each run gets a new one.
          *
          * @param name by which containers share it; empty if each container has its own
          * @param isFilled whether it gets the files that the image has at this path
