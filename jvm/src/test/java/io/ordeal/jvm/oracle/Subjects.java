@@ -1,0 +1,39 @@
+package io.ordeal.jvm.oracle;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** All subjects, by name. */
+final class Subjects {
+
+    interface Factory {
+        Subject create(Scene scene) throws Exception;
+    }
+
+    private static final SortedMap<String, Factory> ALL = new TreeMap<>();
+
+    static {
+        // The network
+
+        // Threads
+        ALL.put("threads", ThreadSubject::new);
+
+        // Pipes and asynchronous channels
+
+    }
+
+    private Subjects() {}
+
+    static List<String> names() {
+        return List.copyOf(ALL.keySet());
+    }
+
+    static Subject create(String name, Scene scene) throws Exception {
+        Factory factory = ALL.get(name);
+        if (factory == null) {
+            throw new IllegalArgumentException("there is no subject \"" + name + "\"; use one of " + names());
+        }
+        return factory.create(scene);
+    }
+}
