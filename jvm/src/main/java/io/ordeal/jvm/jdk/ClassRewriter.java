@@ -1,5 +1,7 @@
 package io.ordeal.jvm.jdk;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -12,6 +14,7 @@ import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.Superclass;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -51,6 +54,10 @@ public final class ClassRewriter {
             "jdk/internal/misc/VM.getNanoTimeAdjustment(J)J", MACHINE,
             "java/lang/Runtime.availableProcessors()I", MACHINE,
             "java/lang/Thread.onSpinWait()V", MACHINE);
+
+    private static final Set<String> NAMES = CALLS.keySet().stream()
+            .map(call -> call.substring(call.indexOf('.') + 1, call.indexOf('(')))
+            .collect(toSet());
 
     /** Calls to replace in programs, but not in the JDK: what belongs to the process. */
     private static final Map<String, ClassDesc> CALLS_OF_PROGRAMS = Map.ofEntries(
@@ -123,6 +130,13 @@ public final class ClassRewriter {
     /** @param threads whether the threads that a class makes run code of programs */
     static ClassRewriter ofJdk(boolean threads) {
         return new ClassRewriter(ClassHierarchyResolver.defaultResolver(), threads, false);
+    }
+
+    /** Returns whether a class of the JDK that uses a member may have to be rewritten. */
+    boolean mayReplace(MemberRefEntry member) {
+        String name = member.name().stringValue();
+        return NAMES.contains(name)
+                || (threads && name.equals("<init>") && member.owner().name().equalsString(THREAD));
     }
 
     /** Returns the rewritten class; the same array if there is nothing to replace. */

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,9 +12,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The JDK of this JVM with patched classes, on which programs can be simulated. They are made once, and kept in the user's cache.
@@ -25,12 +24,6 @@ import org.jspecify.annotations.Nullable;
 public record PatchedJdk(Path folder) {
 
     private static final String OURS = "ordeal.";
-
-    /** Classes that decide what is patched, and how. */
-    private static final List<String> PARTS = Stream.concat(
-                    Stream.of("jdk/JdkPatcher", "jdk/FileHooks", "jdk/ClassRewriter"),
-                    JdkPatcher.HOOK_CLASSES.stream().map(name -> "hook/" + name))
-            .toList();
 
     /**
      * Returns the patched classes of this JVM's JDK, and makes them if need be, which takes some seconds.
@@ -43,7 +36,7 @@ public record PatchedJdk(Path folder) {
             if (!Files.isDirectory(folder)) {
                 Files.createDirectories(folder.getParent());
                 Path made = Files.createTempDirectory(folder.getParent(), "new-jdk");
-                JdkPatcher.write(made);
+                JdkPatcher.write(Subjects.patches(), made);
                 move(made, folder);
             }
         } catch (IOException e) {
@@ -72,16 +65,14 @@ public record PatchedJdk(Path folder) {
                 .resolve("ordeal");
     }
 
+    /** Tells apart the versions of the classes that decide what is patched, and how. */
     private static String fingerprint() {
         var sum = new CRC32();
-        for (String part : PARTS) {
-            try (@Nullable InputStream in = PatchedJdk.class.getResourceAsStream("/io/ordeal/jvm/" + part + ".class")) {
-                if (in != null) {
-                    sum.update(in.readAllBytes());
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        try {
+            OwnClasses.in(OwnClasses.PATCHES).values().forEach(sum::update);
+            OwnClasses.in(OwnClasses.HOOKS).values().forEach(sum::update);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return Long.toHexString(sum.getValue());
     }
@@ -111,14 +102,27 @@ public record PatchedJdk(Path folder) {
                 .collect(joining(File.pathSeparator));
     }
 
+    private List<String> modules() {
+        try (Stream<Path> modules = Files.list(folder)) {
+            return modules.map(module -> module.getFileName().toString())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns the options for a JVM that simulates programs, without its class path. */
     private List<String> options() {
         var options = new ArrayList<String>();
-        for (String module : JdkPatcher.MODULES) {
+        var readers = new StringJoiner(",").add("ALL-UNNAMED");
+        for (String module : modules()) {
             options.add("--patch-module=" + module + "=" + folder.resolve(module));
+            if (!module.equals(JdkPatcher.BASE)) {
+                readers.add(module);
+            }
         }
-        options.add("--add-exports=java.base/io.ordeal.jvm.hook=ALL-UNNAMED,"
-                + String.join(",", JdkPatcher.MODULES.subList(1, JdkPatcher.MODULES.size())));
+        options.add("--add-exports=java.base/io.ordeal.jvm.hook=" + readers);
         options.addAll(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
