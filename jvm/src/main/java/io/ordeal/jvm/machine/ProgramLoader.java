@@ -1,6 +1,5 @@
 package io.ordeal.jvm.machine;
 
-import io.ordeal.jvm.disk.HostDisk;
 import io.ordeal.jvm.jdk.ClassRewriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,13 +17,14 @@ import java.security.cert.Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Loads the classes of a program for one process: rewritten, and with static fields of their own. */
 public final class ProgramLoader extends URLClassLoader {
 
-    private static final List<String> SHARED =
-            List.of(ProgramLoader.class.getPackageName() + ".", HostDisk.class.getPackageName() + ".");
+    /** The packages of the simulation itself. Their tests, which have another origin, are programs. */
+    private static final Pattern SIMULATION = Pattern.compile("io\\.ordeal\\.jvm\\.[a-z]+\\..*");
 
     /** The rewritten classes of each class path, since many processes load them. */
     private static final Map<List<Path>, Map<String, byte[]>> REWRITTEN = new HashMap<>();
@@ -56,9 +56,13 @@ public final class ProgramLoader extends URLClassLoader {
     /** The simulation itself exists once. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        return SHARED.stream().anyMatch(name::startsWith)
-                ? Class.forName(name, true, ProgramLoader.class.getClassLoader())
-                : super.loadClass(name, resolve);
+        if (SIMULATION.matcher(name).matches()) {
+            Class<?> own = Class.forName(name, false, ProgramLoader.class.getClassLoader());
+            if (own.getProtectionDomain().equals(ProgramLoader.class.getProtectionDomain())) {
+                return own;
+            }
+        }
+        return super.loadClass(name, resolve);
     }
 
     @Override
