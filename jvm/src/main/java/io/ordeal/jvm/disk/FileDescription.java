@@ -43,6 +43,11 @@ public final class FileDescription {
         return file().write(position, limit, call);
     }
 
+    /** Returns a part of a file that is open for writing. */
+    public byte[] read(long position, int length) throws IOException {
+        return file().content().read(position, length);
+    }
+
     /** Makes a call that sets the length, and returns its result. */
     public long resize(long length, Call call) throws Throwable {
         return file().resize(length, call);

@@ -61,6 +61,7 @@ public final class LeadingMethod {
             trace.ifPresent(simulation.decisions()::trace);
             var thrown = new AtomicReference<@Nullable Throwable>();
             simulation.run(HOST, () -> thrown.set(invoke(classPath)));
+            simulation.decisions().ended(simulation.now(), thrown.get() != null);
             Optional<Artifacts.Missing> missing = missing(thrown.get());
             if (missing.isEmpty()) {
                 return new Result(thrown.get(), simulation.decisions(), simulation.left(), trace);

@@ -1,7 +1,7 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.ThreadStacks;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -26,12 +26,16 @@ public final class ProcessTrace {
 
     /** Returns the name of a thread with the method of the program that it is in, and all others below that. */
     static String describe(Thread thread) {
+        return describe(thread, List.of(ThreadStacks.of(thread)));
+    }
+
+    static String describe(Thread thread, List<StackTraceElement> stack) {
         var text = new StringBuilder(thread.getName());
-        Arrays.stream(thread.getStackTrace())
+        stack.stream()
                 .filter(element -> !OF_JDK.matcher(element.getClassName()).find())
                 .findFirst()
                 .ifPresent(element -> text.append(" in ").append(element));
-        for (StackTraceElement element : thread.getStackTrace()) {
+        for (StackTraceElement element : stack) {
             text.append("\n        at ").append(element);
         }
         return text.toString();

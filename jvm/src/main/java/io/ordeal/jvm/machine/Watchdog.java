@@ -140,7 +140,8 @@ public final class Watchdog {
     }
 
     private static void add(SimulatedProcess process, Thread thread, Map<List<StackTraceElement>, String> stacks) {
-        stacks.computeIfAbsent(List.of(thread.getStackTrace()), _ -> process + ": " + ProcessTrace.describe(thread));
+        stacks.computeIfAbsent(
+                List.of(thread.getStackTrace()), stack -> process + ": " + ProcessTrace.describe(thread, stack));
     }
 
     /** A thread that needs the class of this initializer blocks inside the JVM, where no other thread can take its place. */

@@ -1,0 +1,21 @@
+package io.ordeal.jvm.decision;
+
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.SortedSet;
+
+/**
+ * The decisions for which a run records stacks, which take too long to record for all.
+ *
+ * @param earlier the marks of another run of the seed; the first decisions that differ from them are watched
+ * @param decisions more decisions to watch, by their index
+ */
+public record Watch(long[] earlier, SortedSet<Integer> decisions) implements Serializable {
+    /** Watches nothing. */
+    public static final Watch NOTHING = new Watch(new long[0], Collections.emptySortedSet());
+
+    /** Watches the first decisions that differ from a run. */
+    public static Watch against(Recording earlier) {
+        return new Watch(earlier.marks(), Collections.emptySortedSet());
+    }
+}
