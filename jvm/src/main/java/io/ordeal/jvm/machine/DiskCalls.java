@@ -248,7 +248,9 @@ final class DiskCalls implements Disks {
             disk(place)
                     .opened(place.path, mode)
                     .ifPresent(file -> descriptors.put(descriptor, new Descriptor(place, file)));
-        } else if (mode.writes() && Files.isRegularFile(path)) {
+        } else if (!mode.writes()) {
+            simulation.decisions().opened(simulation.running(), path);
+        } else if (Files.isRegularFile(path)) {
             strayed.add(simulation.running().host());
         }
         return descriptor;
@@ -288,6 +290,7 @@ final class DiskCalls implements Disks {
         disks.beforeWrite(open.place.host);
         long from = open.file.mode().appends() ? open.file.length() : position;
         long count = open.file.write(from, length, call);
+        simulation.decisions().wrote(simulation, shown(open.place), open.file, from, count);
         FileTimes.changed(descriptor, millis());
         if (count > 0 && open.file.mode().synchronous()) {
             sync(open, from, from + count);
