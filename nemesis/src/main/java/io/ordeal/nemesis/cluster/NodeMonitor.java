@@ -10,12 +10,20 @@ import java.util.function.Consumer;
 /** Looks at the processes of a cluster from outside. All callbacks run on the timeline of the cluster, exactly once. */
 public interface NodeMonitor {
 
+    /** The words with which a simulation refuses something that a program has tried. */
+    String NOT_SIMULATED = "cannot be simulated";
+
     /** Finds out how the process of a node has ended. The result is empty if it runs, or if that is not known. */
     void inspect(NodeName node, Consumer<Optional<EndedProcess>> seen);
 
     /** Measures the use of processors since the last call. The result is empty for the first call, and if it cannot be measured. */
     default void measure(Consumer<Optional<CpuSample>> seen) {
         seen.accept(Optional.empty());
+    }
+
+    /** Returns a sentence for each thing that the processes have tried so far, but that a simulation has refused. */
+    default List<String> refusals() {
+        return List.of();
     }
 
     /**
