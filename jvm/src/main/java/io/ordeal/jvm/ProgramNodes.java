@@ -170,10 +170,9 @@ public final class ProgramNodes {
 
     private static Optional<String> refusal(Impairment impairment) {
         return switch (impairment) {
-            case Impairment.Duplication _ ->
-                Optional.of("packets of TCP that come twice have no effect in a simulation");
             case Impairment.Bandwidth _ -> Optional.of("bandwidth cannot be simulated yet");
-            case Impairment.Loss _, Impairment.Reordering _, Impairment.Delay _ -> Optional.empty();
+            case Impairment.Loss _, Impairment.Duplication _, Impairment.Reordering _, Impairment.Delay _ ->
+                Optional.empty();
         };
     }
 

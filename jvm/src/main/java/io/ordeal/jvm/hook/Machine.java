@@ -28,6 +28,9 @@ public final class Machine {
 
     private static int patience = PATIENCE;
 
+    /** All the patience that the running thread has been given since it went on. */
+    private static int granted;
+
     private static volatile @Nullable Simulator simulator;
 
     /** What programs may no longer use, but the JDK looks whether it is there. */
@@ -170,6 +173,7 @@ public final class Machine {
     @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
     public static void step() {
         if (--patience < 0) {
+            granted += PATIENCE - patience;
             patience = PATIENCE;
             if (insideProgram() != null) {
                 Thread.yield();
@@ -184,6 +188,12 @@ public final class Machine {
      */
     public static void switched(int steps) {
         patience = Math.min(steps, PATIENCE);
+        granted = patience;
+    }
+
+    /** Returns how many steps the running thread has made since it went on. */
+    public static int steps() {
+        return granted - patience;
     }
 
     /** A thread that spins waits for another one, which has to run. Most give up spinning before it is its turn. */

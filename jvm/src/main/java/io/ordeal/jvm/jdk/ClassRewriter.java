@@ -3,8 +3,6 @@ package io.ordeal.jvm.jdk;
 import static java.util.stream.Collectors.toSet;
 
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
-import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -108,8 +106,8 @@ public final class ClassRewriter {
     private final boolean program;
     private final Map<String, ClassDesc> calls = new TreeMap<>(CALLS);
 
-    private ClassRewriter(ClassHierarchyResolver resolver, boolean threads, boolean program) {
-        this.classFile = ClassFile.of(ClassHierarchyResolverOption.of(resolver));
+    private ClassRewriter(ClassFile classFile, boolean threads, boolean program) {
+        this.classFile = classFile;
         this.threads = threads;
         this.program = program;
         if (program) {
@@ -117,19 +115,19 @@ public final class ClassRewriter {
         }
     }
 
-    /** Returns a rewriter for the classes that a loader finds. */
-    public static ClassRewriter ofPrograms(ClassLoader loader) {
-        return new ClassRewriter(
-                ClassHierarchyResolver.ofResourceParsing(loader)
-                        .orElse(ClassHierarchyResolver.defaultResolver())
-                        .cached(),
-                true,
-                true);
+    /** Returns a rewriter for the classes of programs. It writes no stack maps, since a JVM that simulates does not verify classes. */
+    public static ClassRewriter ofPrograms() {
+        return new ClassRewriter(ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS), true, true);
+    }
+
+    /** Returns {@link #ofPrograms()}. */
+    public static ClassRewriter ofPrograms(ClassLoader unused) {
+        return ofPrograms();
     }
 
     /** @param threads whether the threads that a class makes run code of programs */
     static ClassRewriter ofJdk(boolean threads) {
-        return new ClassRewriter(ClassHierarchyResolver.defaultResolver(), threads, false);
+        return new ClassRewriter(ClassFile.of(), threads, false);
     }
 
     /** Returns whether a class of the JDK that uses a member may have to be rewritten. */

@@ -33,7 +33,8 @@ final class JdkPatcher {
     static final String BASE = "java.base";
 
     /** The modules whose classes run code of programs, read clocks, or wait. In others, only the classes that a patch names are changed. */
-    static final List<String> MODULES = List.of(BASE, "java.net.http", "jdk.httpserver", "java.management");
+    static final List<String> MODULES =
+            List.of(BASE, "java.net.http", "jdk.httpserver", "java.management", "java.naming");
 
     private static final ClassDesc VIRTUAL_THREAD = ClassDesc.of("java.lang.VirtualThread");
     private static final String THREAD_PARENT = OwnClasses.HOOKS + "VirtualThreadParent";
@@ -42,6 +43,7 @@ final class JdkPatcher {
     /** The classes of {@code java.base} that make threads for code of programs. Its other threads stay what they are. */
     private static final Set<String> THREADS = Set.of(
             "java/util/TimerThread",
+            "sun/security/ssl/TransportContext",
             "java/util/concurrent/Executors$DefaultThreadFactory",
             "java/util/concurrent/ForkJoinWorkerThread",
             "java/util/concurrent/DelayScheduler",

@@ -134,6 +134,10 @@ public record PatchedJdk(Path folder) {
                 "-XX:-BytecodeVerificationRemote",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                // The collector would decide when finalizers run.
+                "--finalization=disabled",
+                // Compiled code would throw exceptions without a message and a stack.
+                "-XX:-OmitStackTraceInFastThrow",
                 "-Djava.nio.channels.spi.SelectorProvider=io.ordeal.jvm.machine.SimulatedSelectorProvider",
                 // All processes would share connections that are kept.
                 "-Dhttp.keepAlive=false",
