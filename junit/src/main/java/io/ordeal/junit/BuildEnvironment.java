@@ -39,6 +39,16 @@ final class BuildEnvironment {
                 });
     }
 
+    /** Returns the number in a property, such as {@code ordeal.seeds}. */
+    static int count(String property, int usual) {
+        String text = System.getProperty(property, Integer.toString(usual)).strip();
+        if (!text.matches("0*[1-9][0-9]{0,8}")) {
+            throw new IllegalArgumentException(
+                    "%s must be a whole number from 1 to 999999999, not '%s'".formatted(property, text));
+        }
+        return Integer.parseInt(text);
+    }
+
     /** Returns the faults of the property {@code ordeal.schedule}, such as {@code 1s kill n1; 4s start}, which replace those of a test. */
     static Optional<Schedule> schedule() {
         return Optional.ofNullable(System.getProperty(SCHEDULE)).map(StoreTest::parse);

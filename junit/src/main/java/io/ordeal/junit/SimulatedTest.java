@@ -3,142 +3,169 @@ package io.ordeal.junit;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.run.CrashPointCoverage;
 import io.ordeal.harness.store.RunFolder;
-import io.ordeal.jvm.jdk.PatchedJdk;
-import io.ordeal.jvm.machine.VirtualDisk;
+import io.ordeal.jvm.worker.WorkerJvm;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;
-import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** A test method that a JVM of its own performs in simulations, with one seed after the other until it fails. */
-record SimulatedTest(UserTest test, List<Object> arguments) {
+/** A test method that other JVMs perform in simulations. Each takes the next seed, until one fails. */
+final class SimulatedTest {
 
     /** How many seeds a test tries if it does not say. */
     private static final int SEEDS = 10;
 
-    /** How many a process tries: the JVM keeps the threads of earlier simulations that wait for monitors, with all that they use. */
-    private static final int SEEDS_OF_PROCESS = 25;
+    private final UserTest test;
+    private final byte[] arguments;
+    private final Optional<Long> given = BuildEnvironment.seed();
+    private final long first = given.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000));
+    private final int seeds = given.isPresent() ? 1 : BuildEnvironment.count("ordeal.seeds", SEEDS);
+    private final Path store = BuildEnvironment.store();
 
-    private static final int POLL_MILLIS = 50;
+    private final AtomicInteger begun = new AtomicInteger();
 
-    /** @throws AssertionError if the test fails; the message is that of the first failure */
-    void perform() throws IOException, InterruptedException {
-        Optional<Long> given = BuildEnvironment.seed();
-        long first = given.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000));
-        int seeds = given.isPresent() ? 1 : Integer.getInteger("ordeal.seeds", SEEDS);
-        long end = first + seeds;
-        int processes = Runtime.getRuntime().availableProcessors();
-        int block = Math.min(SEEDS_OF_PROCESS, Math.ceilDiv(seeds, processes));
-        long next = first;
-        long tried = 0;
-        var running = new LinkedHashMap<Path, Process>();
-        var points = new ArrayList<CrashPointCoverage>();
-        try {
-            while (next < end || !running.isEmpty()) {
-                for (; next < end && running.size() < processes; next += block) {
-                    Path folder = VirtualDisk.newFolder();
-                    running.put(folder, start(folder, next, Math.min(next + block, end)));
-                }
-                tried += awaitEnd(running, tried, points);
-            }
-            List<String> table = points.stream()
-                    .reduce(CrashPointCoverage.NONE, CrashPointCoverage::plus)
-                    .lines();
-            if (!table.isEmpty()) {
-                System.err.println("%s, all seeds together: %s".formatted(test, String.join("\n", table)));
-            }
-        } finally {
-            running.values().forEach(Process::destroyForcibly);
-        }
-    }
+    /** Set by the first seed that fails or cannot be simulated. The other seeds are then given up. */
+    private final AtomicBoolean over = new AtomicBoolean();
 
-    /**
-     * Waits until one of the processes has ended, and returns how many seeds it has tried.
-     *
-     * @param before the number of seeds that those have tried which have ended before
-     * @param points gets the crash points of that process
-     */
-    private static long awaitEnd(Map<Path, Process> running, long before, List<CrashPointCoverage> points)
-            throws IOException, InterruptedException {
-        while (true) {
-            for (Path folder : List.copyOf(running.keySet())) {
-                Process process = Objects.requireNonNull(running.get(folder));
-                if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                    long runs = before
-                            + running.keySet().stream()
-                                    .mapToLong(SimulatedTest::tried)
-                                    .sum();
-                    running.remove(folder);
-                    try {
-                        requireSuccess(process.exitValue(), folder, runs);
-                        points.add(SimulationProcess.readPoints(folder));
-                        return tried(folder);
-                    } finally {
-                        RunFolder.remove(folder);
-                    }
-                }
-            }
-        }
-    }
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    private static long tried(Path folder) {
-        return folder.resolve(SimulationProcess.TRIED).toFile().length();
-    }
+    // Guarded by this.
+    private int ended;
+    private CrashPointCoverage points = CrashPointCoverage.NONE;
 
-    private static void requireSuccess(int status, Path folder, long runs) throws IOException {
-        Path broken = folder.resolve(SimulationProcess.BROKEN);
-        if (Files.exists(broken)) {
-            throw new IllegalStateException("The test cannot be simulated: " + Files.readString(broken));
-        }
-        Path failure = folder.resolve(SimulationProcess.FAILURE);
-        if (Files.exists(failure)) {
-            try (var in = new ObjectInputStream(Files.newInputStream(failure))) {
-                var first = (SimulationProcess.Failure) in.readObject();
-                throw BuildEnvironment.seed().isPresent()
-                        ? first
-                        : new SimulationProcess.Failure("%s%n  runs:   %s".formatted(first.getMessage(), runs), first);
-            } catch (ClassNotFoundException e) {
-                throw new IOException(e);
-            }
-        }
-        if (status != 0) {
-            throw new IllegalStateException("the JVM of a simulation has ended with status " + status);
-        }
-    }
-
-    /** Writes the arguments of the method for another JVM. */
-    private void pass(Path file) throws IOException {
-        try (var out = new ObjectOutputStream(Files.newOutputStream(file))) {
+    SimulatedTest(UserTest test, List<Object> arguments) throws IOException {
+        this.test = test;
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
             out.writeObject(arguments.toArray());
         } catch (NotSerializableException e) {
             throw new IllegalStateException(
                     "the arguments of a simulated test must be Serializable, but this one is not: " + e.getMessage(),
                     e);
         }
+        this.arguments = bytes.toByteArray();
     }
 
-    /** Starts a JVM that tries the seeds from {@code first} to {@code end}. */
-    private Process start(Path folder, long first, long end) throws IOException {
-        pass(folder.resolve(SimulationProcess.ARGUMENTS));
-        return PatchedJdk.ofThisJvm()
-                .command(List.of(
-                        SimulationProcess.class.getName(),
-                        test.type(),
-                        test.method(),
-                        folder.toString(),
-                        Long.toString(first),
-                        Long.toString(end)))
-                .inheritIO()
-                .start();
+    /** @throws AssertionError if the test fails; the message is that of the first failure */
+    void perform() throws InterruptedException {
+        int workers = Math.min(
+                seeds,
+                BuildEnvironment.count("ordeal.workers", Runtime.getRuntime().availableProcessors()));
+        try (var threads = Executors.newFixedThreadPool(workers)) {
+            for (int worker = 0; worker < workers; worker++) {
+                threads.execute(this::trySeeds);
+            }
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the simulations of " + test + " were interrupted");
+        }
+        switch (failure.get()) {
+            case null -> printPoints();
+            case Error e -> throw e;
+            case WorkerJvm.TaskFailed e ->
+                throw new IllegalStateException("The test cannot be simulated: " + e.getMessage());
+            case IOException e -> throw new UncheckedIOException(e.getMessage(), e);
+            case Throwable e -> throw (RuntimeException) e;
+        }
+    }
+
+    private void trySeeds() {
+        try {
+            while (!over.get() && !Thread.currentThread().isInterrupted()) {
+                int number = begun.getAndIncrement();
+                if (number >= seeds) {
+                    return;
+                }
+                try (WorkerJvm worker = WorkerJvm.take()) {
+                    trySeed(first + number, worker);
+                }
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            if (!over.getAndSet(true)) {
+                failure.set(e);
+            }
+        }
+    }
+
+    private void trySeed(long seed, WorkerJvm worker) throws IOException {
+        long began = System.nanoTime();
+        Path folder = worker.newFolder();
+        var task = new SimulatedSeed(test, arguments, seed, folder, store, given.isPresent());
+        Optional<SimulatedSeed.Outcome> outcome;
+        try {
+            outcome = worker.perform(task, over::get);
+        } catch (WorkerJvm.TaskFailed e) {
+            report(seed, "was aborted", began, CrashPointCoverage.NONE);
+            throw e;
+        }
+        Optional<SimulatedSeed.Failure> thrown = outcome.map(SimulatedSeed.Outcome::failure);
+        if (outcome.isPresent() && thrown.isEmpty()) {
+            report(
+                    seed,
+                    "passed",
+                    began,
+                    CrashPointCoverage.ofWords(outcome.get().points()));
+        } else if (thrown.isPresent() && !over.getAndSet(true)) {
+            int runs = report(seed, "failed", began, CrashPointCoverage.NONE);
+            SimulatedSeed.Failure explained = explain(thrown.get(), worker);
+            failure.set(given.isPresent() ? explained : explained.with("%n  runs:   %s".formatted(runs)));
+        } else if (given.isEmpty()) {
+            removeRuns(folder);
+        }
+    }
+
+    /** A failure is reported whatever becomes of its second run. */
+    private static SimulatedSeed.Failure explain(SimulatedSeed.Failure thrown, WorkerJvm worker) {
+        try {
+            return worker.perform(new SimulatedSeed.Explanation(), () -> false).orElse(thrown);
+        } catch (IOException e) {
+            return thrown.with("%nA second run of this seed failed: %s".formatted(e.getMessage()));
+        }
+    }
+
+    /** Prints a line for a seed that has ended, and returns how many have. */
+    private synchronized int report(long seed, String how, long began, CrashPointCoverage reached) {
+        points = points.plus(reached);
+        System.err.println(String.format(
+                Locale.ROOT,
+                "%s: seed %s %s after %.1f s (%s of %s)",
+                test,
+                seed,
+                how,
+                (System.nanoTime() - began) / 1e9,
+                ++ended,
+                seeds));
+        return ended;
+    }
+
+    private synchronized void printPoints() {
+        List<String> table = points.lines();
+        if (!table.isEmpty()) {
+            System.err.println("%s, all seeds together: %s".formatted(test, String.join("\n", table)));
+        }
+    }
+
+    /** Removes what a seed that was given up has recorded. */
+    private void removeRuns(Path folder) throws IOException {
+        if (Files.isDirectory(store)) {
+            try (DirectoryStream<Path> runs = Files.newDirectoryStream(store, folder.getFileName() + "-*")) {
+                for (Path run : runs) {
+                    RunFolder.remove(run);
+                }
+            }
+        }
     }
 }

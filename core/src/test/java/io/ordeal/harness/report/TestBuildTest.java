@@ -33,6 +33,8 @@ class TestBuildTest {
                 "it's",
                 "ordeal.seeds",
                 "50",
+                "ordeal.workers",
+                "1",
                 "user.name",
                 "me"));
         assertThat(TestBuild.options(properties))

@@ -38,7 +38,7 @@ final class HelpText {
                     "time-limit recovery-limit failover availability fail-fast for max-failures memory algorithm"),
             group(
                     "Many runs",
-                    "seed seeds runs until-failure stop-after repeat shard control outside-only whole-server"),
+                    "seed seeds runs workers until-failure stop-after repeat shard control outside-only whole-server"),
             group("Files", "join allow-truncated minimal report json page name previous store list"),
             group(
                     "Member",

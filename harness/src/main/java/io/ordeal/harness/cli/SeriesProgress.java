@@ -1,7 +1,10 @@
 package io.ordeal.harness.cli;
 
+import io.ordeal.harness.cluster.Clusters;
+import io.ordeal.harness.cluster.ForkedRun;
 import io.ordeal.harness.plan.Count;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.plan.TestPlan.ClusterKind;
 import io.ordeal.harness.runner.EndedRun;
 import io.ordeal.harness.runner.EndedRun.Outcome;
 import io.ordeal.harness.runner.OutcomeCounts;
@@ -23,10 +26,15 @@ final class SeriesProgress {
 
     private final Limits limits;
     private final RunConsole console;
+
+    /** Whether valid runs get a line too. A run of Java programs takes long enough for that. */
+    private final boolean listsAll;
+
     private final long began = System.nanoTime();
     private volatile boolean failed;
 
-    private SeriesProgress(Limits limits, RunConsole console) {
+    private SeriesProgress(Limits limits, RunConsole console, boolean listsAll) {
+        this.listsAll = listsAll;
         this.limits = limits;
         this.console = console;
     }
@@ -36,17 +44,26 @@ final class SeriesProgress {
      *
      * @param runs {@link #UNLIMITED} if only the time counts
      * @param untilFailure whether no more runs begin once one is invalid or broken
+     * @param workers how many simulated runs go in parallel; empty for one on each processor
      */
-    record Limits(long runs, Optional<Duration> time, boolean untilFailure) {
+    record Limits(long runs, Optional<Duration> time, boolean untilFailure, Optional<Long> workers) {
 
         Limits(long runs, Optional<Duration> time) {
-            this(runs, time, false);
+            this(runs, time, false, Optional.empty());
         }
 
         static final long UNLIMITED = Long.MAX_VALUE;
 
+        private static final int MOST_WORKERS = 1024;
+
         boolean isSingleRun() {
             return runs == 1 && time.isEmpty();
+        }
+
+        private int parallelism(TestPlan plan) {
+            return plan.cluster() == ClusterKind.SIM && workers.isPresent()
+                    ? (int) Math.min(Math.min(runs, workers.get()), MOST_WORKERS)
+                    : RunSeries.parallelism(plan, runs);
         }
 
         private String of(long done) {
@@ -73,13 +90,9 @@ final class SeriesProgress {
      */
     static SeriesResults run(String what, LongFunction<TestPlan> plans, Limits limits, Path store, RunConsole console) {
         RunSeries.require(plans.apply(0));
-        var progress = new SeriesProgress(limits, console);
-        var series = new RunSeries(
-                plans,
-                progress.numbers(),
-                RunSeries.parallelism(plans.apply(0), limits.runs()),
-                store,
-                progress::onRunEnd);
+        var progress = new SeriesProgress(limits, console, isForked(plans.apply(0)));
+        var series =
+                new RunSeries(plans, progress.numbers(), limits.parallelism(plans.apply(0)), store, progress::onRunEnd);
         console.title(title(what, plans, limits, series.parallelism()));
         try {
             series.perform(
@@ -90,6 +103,12 @@ final class SeriesProgress {
         console.terminal().clear();
         progress.print(series.results(), console.out());
         return series.results();
+    }
+
+    private static boolean isForked(TestPlan plan) {
+        Optional<ForkedRun> run = Clusters.system(plan).fork(plan, () -> true);
+        run.ifPresent(ForkedRun::close);
+        return run.isPresent();
     }
 
     /** Runs that have begun go on after a failure, so that no lower seed is left out. */
@@ -125,6 +144,9 @@ final class SeriesProgress {
         if (run.outcome() != Outcome.VALID) {
             console.terminal().clear();
             console.out().println(text(run));
+        } else if (listsAll) {
+            double seconds = run.took().toMillis() / 1000.0;
+            console.terminal().line(String.format(Locale.ROOT, "seed %s  VALID  %.1f s", run.seed(), seconds));
         }
         console.terminal()
                 .progress(() -> String.format(

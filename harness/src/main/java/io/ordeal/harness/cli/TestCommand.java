@@ -144,6 +144,13 @@ final class TestCommand extends Subcommand {
     private Optional<Long> runs = Optional.empty();
 
     @Option(
+            names = "--workers",
+            paramLabel = "N",
+            converter = CountConverter.class,
+            description = "Number of simulated runs that go in parallel (default: the number of processors)")
+    private Optional<Long> workers = Optional.empty();
+
+    @Option(
             names = "--stop-after",
             paramLabel = "TIME",
             converter = DurationConverter.class,
@@ -182,7 +189,8 @@ final class TestCommand extends Subcommand {
         var limits = new SeriesProgress.Limits(
                 runs.orElse(stopAfter.isPresent() || untilFailure ? SeriesProgress.Limits.UNLIMITED : 1),
                 stopAfter,
-                untilFailure);
+                untilFailure,
+                workers);
         TestPlan plan = plans.apply(0);
         try (var console = RunConsole.open(out(), Terminal.standard(err()), notes)) {
             if (limits.isSingleRun()) {

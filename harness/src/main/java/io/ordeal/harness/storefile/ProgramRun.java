@@ -7,12 +7,13 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.store.RunFolder;
+import io.ordeal.harness.storefile.SimulatedPlan.Outcome;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.format.HistoryReader;
 import io.ordeal.histories.format.Truncation;
 import io.ordeal.histories.op.Event.Disturbance;
-import io.ordeal.jvm.machine.VirtualDisk;
+import io.ordeal.jvm.worker.WorkerJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +22,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A run whose nodes are Java programs of a user. A {@link SimulationWorker} performs it, and is kept until this is closed. */
+/** A run whose nodes are Java programs of a user. A {@link WorkerJvm} performs it, and is kept until this is closed. */
 final class ProgramRun implements ForkedRun {
 
     private final TestPlan plan;
     private final BooleanSupplier interrupt;
-    private @Nullable SimulationWorker worker;
+    private @Nullable WorkerJvm worker;
 
     ProgramRun(TestPlan plan, BooleanSupplier interrupt) {
         this.plan = plan;
@@ -35,13 +36,12 @@ final class ProgramRun implements ForkedRun {
 
     @Override
     public void perform(Optional<Traced> traced, Path nodes, RunListener listener) throws IOException {
-        RunFolder folder = newFolder();
-        Path trace = folder.path().resolve(SimulationWorker.TRACE);
-        if (traced.isPresent()) {
-            Files.writeString(trace, traced.get().node().value());
-        }
-        worker = SimulationWorker.take();
-        boolean complete = worker.simulate(folder.path(), interrupt);
+        worker = WorkerJvm.take();
+        RunFolder folder = newFolder(worker);
+        String node = traced.map(wanted -> wanted.node().value()).orElse(null);
+        Optional<Outcome> outcome =
+                simulate(worker, new SimulatedPlan(folder.path().toString(), node, false));
+        boolean complete = outcome.isPresent();
         if (Files.exists(folder.nodes())) {
             RunFolder.remove(nodes);
             Files.move(folder.nodes(), nodes);
@@ -52,11 +52,25 @@ final class ProgramRun implements ForkedRun {
         }
         if (traced.isPresent()) {
             double end = traced.get().until().toNanos() / 1e9;
-            Files.readAllLines(trace).stream()
+            outcome.stream()
+                    .flatMap(ended -> ended.trace().stream())
                     .takeWhile(line -> Double.parseDouble(line.strip().split(" ", 2)[0]) <= end)
                     .forEach(traced.get().lines());
         }
-        folder.remove();
+    }
+
+    /** Returns empty if the run was interrupted. */
+    private Optional<Outcome> simulate(WorkerJvm jvm, SimulatedPlan run) throws IOException {
+        try {
+            Optional<Outcome> outcome = jvm.perform(run, interrupt);
+            Optional<String> problem = outcome.map(Outcome::problem);
+            if (problem.isPresent()) {
+                throw new ClusterException(problem.get());
+            }
+            return outcome;
+        } catch (WorkerJvm.TaskFailed e) {
+            throw new ClusterException(String.valueOf(e.getMessage()));
+        }
     }
 
     @Override
@@ -65,12 +79,9 @@ final class ProgramRun implements ForkedRun {
             return Optional.empty();
         }
         try {
-            RunFolder folder = newFolder();
-            Path difference = Files.createFile(folder.path().resolve(SimulationWorker.DIFFERENCE));
-            worker.simulate(folder.path(), interrupt);
-            String first = Files.readString(difference);
-            folder.remove();
-            return first.isEmpty() ? Optional.empty() : note("The first difference is " + first);
+            return simulate(worker, new SimulatedPlan(newFolder(worker).path().toString(), null, true))
+                    .map(Outcome::difference)
+                    .flatMap(first -> note("The first difference is " + first));
         } catch (IOException | ClusterException e) {
             return note("A second run failed: " + e.getMessage());
         }
@@ -83,8 +94,8 @@ final class ProgramRun implements ForkedRun {
         return Optional.of(new Finding("repetition", Verdict.UNKNOWN, summary, Optional.empty(), false));
     }
 
-    private RunFolder newFolder() throws IOException {
-        var folder = new RunFolder(VirtualDisk.newFolder());
+    private RunFolder newFolder(WorkerJvm jvm) throws IOException {
+        var folder = new RunFolder(jvm.newFolder());
         folder.writePlan(plan);
         return folder;
     }
@@ -104,7 +115,8 @@ final class ProgramRun implements ForkedRun {
     @Override
     public void close() {
         if (worker != null) {
-            worker.release();
+            worker.close();
+            worker = null;
         }
     }
 }

@@ -57,6 +57,13 @@ class SeriesTest {
     }
 
     @Test
+    void workersAreTheRunsThatGoInParallel() {
+        assertThat(test("--runs", "4", "--workers", "3", "--time-limit", "100ms", "--faults", "none")
+                        .toString())
+                .contains("3 in parallel");
+    }
+
+    @Test
     void eachSeedDrawsItsOwnSettings() throws IOException {
         CommandResult one =
                 test("--workload", "all", "--seed", "3", "--time-limit", "1s", "--nodes", "4", "--faults", "kill");

@@ -81,8 +81,10 @@ class SimulatedStoreTest {
 
     @Test
     void singleNodeIsCorrect() throws IOException {
-        CommandResult ended = test(careless(), "--faults", "pause", "--nodes", "1", "--no-availability");
+        CommandResult ended = test(
+                careless(), "--faults", "pause", "--nodes", "1", "--no-availability", "--runs", "2", "--workers", "1");
         assertThat(ended.code()).as("%s", ended).isZero();
+        assertThat(ended.err()).contains("seed 1  VALID", "seed 2  VALID");
     }
 
     /** Its manual says that a serializable transaction of H2 sees a snapshot. */

@@ -6,7 +6,10 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.ordeal.junit.Ordeal;
 import io.ordeal.jvm.Program;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +86,30 @@ class SimulatedLifecycleTest {
         } finally {
             System.setProperties(before);
         }
+    }
+
+    @Test
+    void eachSeedGetsALineAndOneWorkerTakesThemAll() {
+        Properties before = (Properties) System.getProperties().clone();
+        PrintStream err = System.err;
+        var printed = new ByteArrayOutputStream();
+        System.clearProperty("ordeal.seed");
+        System.setProperty("ordeal.seeds", "2");
+        System.setProperty("ordeal.workers", "1");
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(perform(OneInstance.class).getTestsSucceededCount()).isEqualTo(1);
+        } finally {
+            System.setErr(err);
+            System.setProperties(before);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .containsPattern("hasTheSameInstance: seed \\d+ passed after [0-9.]+ s \\(1 of 2\\)")
+                .contains("(2 of 2)");
+        assertThat(ProcessHandle.current().children().map(child -> child.info().toString()))
+                .filteredOn(child -> child.contains("WorkerMain"))
+                .hasSize(1);
     }
 
     static class Telling {

@@ -5,11 +5,9 @@ import io.ordeal.jvm.disk.Losses;
 import io.ordeal.jvm.hook.FileCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** The disks of the hosts, and their faults. Each disk is a real folder. */
 public final class VirtualDisk {
@@ -67,22 +64,6 @@ public final class VirtualDisk {
             this.folder = Files.createDirectories(folder).toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /**
-     * Makes a folder for simulations, whose path is as long as that of any other: programs write such paths to files, which have to be as long
-     * each time.
-     */
-    public static Path newFolder() throws IOException {
-        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-        while (true) {
-            try {
-                return Files.createDirectory(parent.resolve("ordeal-"
-                        + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt())));
-            } catch (FileAlreadyExistsException e) {
-                // Another number will do.
-            }
         }
     }
 

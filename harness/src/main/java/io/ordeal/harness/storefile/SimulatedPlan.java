@@ -1,0 +1,72 @@
+package io.ordeal.harness.storefile;
+
+import io.ordeal.harness.cluster.TestedSystem;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.runner.RecordedRun;
+import io.ordeal.harness.store.RunFolder;
+import io.ordeal.jvm.machine.Decisions;
+import io.ordeal.jvm.machine.LeadingMethod;
+import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.worker.WorkerJvm;
+import io.ordeal.jvm.worker.WorkerTask;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plan in a folder, which a {@link WorkerJvm} simulates. It leaves the history in that folder.
+ *
+ * @param traced the node whose trace is wanted; null for none
+ * @param isRepetition whether the run is compared with the one before it in the same JVM
+ */
+record SimulatedPlan(String folder, @Nullable String traced, boolean isRepetition)
+        implements WorkerTask<SimulatedPlan.Outcome> {
+
+    /** The decisions of the last run in this JVM. */
+    private static @Nullable Decisions last;
+
+    /**
+     * What came of a run.
+     *
+     * @param problem why the run was not possible; null if it was
+     * @param difference the first decision that the run before did not make; null if there is none
+     */
+    record Outcome(@Nullable String problem, @Nullable String difference, List<String> trace) implements Serializable {}
+
+    @Override
+    public Outcome perform() throws IOException, InterruptedException {
+        long seed = new RunFolder(Path.of(folder)).readPlan().seed();
+        var attempts = new AtomicInteger();
+        LeadingMethod.Result result = new LeadingMethod(SimulatedPlan.class, "lead", folder)
+                .simulate(
+                        seed,
+                        () -> Path.of(folder, "programs-" + attempts.incrementAndGet()),
+                        isRepetition ? last : null,
+                        Optional.ofNullable(traced));
+        last = result.decisions();
+        Throwable thrown = result.thrown();
+        return new Outcome(
+                thrown == null ? null : String.valueOf(thrown.getMessage()),
+                result.decisions().difference().orElse(null),
+                result.trace().map(trace -> List.copyOf(trace.lines())).orElse(List.of()));
+    }
+
+    /** Performs the plan of a folder, in a simulation. */
+    static void lead(String name) throws IOException {
+        var folder = new RunFolder(Path.of(name));
+        TestPlan plan = folder.readPlan();
+        Files.createDirectories(folder.nodes());
+        ProgramSimulation.current().watchdog().runBegins(plan.timeLimit().plus(plan.recoveryLimit()));
+        TestedSystem system = new StoreFile.Resolver().resolve(plan).orElseThrow();
+        RecordedRun.perform(system, plan, folder, event -> {
+            if (event.index() == 0) {
+                ProgramSimulation.current().beginTrace();
+            }
+        });
+    }
+}

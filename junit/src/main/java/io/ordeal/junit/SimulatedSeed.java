@@ -1,0 +1,205 @@
+package io.ordeal.junit;
+
+import static java.util.stream.Collectors.joining;
+
+import io.ordeal.harness.plan.UserTest;
+import io.ordeal.harness.run.CrashPointCoverage;
+import io.ordeal.harness.store.RunFolder;
+import io.ordeal.jvm.machine.Decisions;
+import io.ordeal.jvm.machine.LeadingMethod;
+import io.ordeal.jvm.machine.LeadingMethod.Result;
+import io.ordeal.jvm.machine.Watchdog;
+import io.ordeal.jvm.worker.WorkerJvm;
+import io.ordeal.jvm.worker.WorkerTask;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.schedule.ScheduledFault;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One seed of a test method, which a {@link WorkerJvm} simulates. */
+final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
+
+    /** The property that lets a failure be shrunk before it is reported. */
+    private static final String SHRINK = "ordeal.shrink";
+
+    /** The last seed of this JVM and its result, if it has failed. */
+    private static Optional<Map.Entry<SimulatedSeed, Result>> failed = Optional.empty();
+
+    private final String type;
+    private final String method;
+    private final byte[] arguments;
+    private final long seed;
+    private final String folder;
+    private final String store;
+    private final boolean keepsAll;
+
+    private int attempts;
+
+    /**
+     * @param arguments of the method, serialized
+     * @param folder for the disks and logs of the nodes. The names of the run folders in the store begin with its name
+     * @param keepsAll whether the runs of a test that passes stay
+     */
+    SimulatedSeed(UserTest test, byte[] arguments, long seed, Path folder, Path store, boolean keepsAll) {
+        this.type = test.type();
+        this.method = test.method();
+        this.arguments = arguments.clone();
+        this.seed = seed;
+        this.folder = folder.toString();
+        this.store = store.toString();
+        this.keepsAll = keepsAll;
+    }
+
+    /**
+     * What came of a seed.
+     *
+     * @param failure null if the test has passed
+     * @param points the crash points that it has reached, as {@link CrashPointCoverage#byWord} has them
+     */
+    record Outcome(@Nullable Failure failure, Map<String, Map<String, Long>> points) implements Serializable {}
+
+    /** How a test has failed, with the place in its own code. */
+    static final class Failure extends AssertionError {
+
+        Failure(String message, Throwable thrown) {
+            super(message);
+            setStackTrace(thrown.getStackTrace());
+            Stream.of(thrown.getSuppressed()).forEach(later -> addSuppressed(new Failure(message(later), later)));
+        }
+
+        /** Returns this failure with more text at the end of its message. */
+        Failure with(String more) {
+            return new Failure(getMessage() + more, this);
+        }
+    }
+
+    /** Runs the seed that has just failed in a JVM again, to see whether it repeats. Shrinks it if that is asked for. */
+    record Explanation() implements WorkerTask<Failure> {
+
+        @Override
+        public Failure perform() throws IOException, InterruptedException {
+            var last = failed.orElseThrow();
+            failed = Optional.empty();
+            return last.getKey().explain(last.getValue());
+        }
+    }
+
+    @Override
+    public Outcome perform() throws IOException, InterruptedException {
+        Result result = simulate(null);
+        if (result.thrown() != null) {
+            failed = Optional.of(Map.entry(this, result));
+            return new Outcome(failure(result), Map.of());
+        }
+        CrashPointCoverage points = CrashPointCoverage.NONE;
+        if (!keepsAll && Files.exists(runs())) {
+            for (RunFolder run : RunFolder.all(runs())) {
+                points = points.plus(run.readCrashPoints());
+            }
+        }
+        removePassed(result);
+        return new Outcome(null, points.byWord());
+    }
+
+    private Failure explain(Result first) throws IOException, InterruptedException {
+        Result again = simulate(first.decisions());
+        removePassed(again);
+        String repeats = again.decisions()
+                .difference()
+                .map(difference ->
+                        "%nThis does not repeat from its seed, since the simulation does not control all that the programs do. The first difference is "
+                                        .formatted()
+                                + difference)
+                .orElse("");
+        if (!Boolean.getBoolean(SHRINK)) {
+            return failure(first).with(repeats);
+        }
+        // Shrinking changes the property for the schedule.
+        WorkerJvm.retireThisJvm();
+        return failure(shrink(first)).with(repeats);
+    }
+
+    /** Leaves out faults for as long as the test still fails, in ever smaller groups. */
+    private Result shrink(Result failed) throws IOException, InterruptedException {
+        Result smallest = failed;
+        List<ScheduledFault> faults = Schedule.parse(failed.left()).faults();
+        for (int size = faults.size(); size > 0; size /= 2) {
+            for (int from = 0; from < faults.size(); ) {
+                var fewer = new ArrayList<>(faults);
+                fewer.subList(from, Math.min(from + size, fewer.size())).clear();
+                System.setProperty(BuildEnvironment.SCHEDULE, inOneLine(new Schedule(fewer).text()));
+                Result outcome;
+                try {
+                    outcome = simulate(null);
+                } catch (Watchdog.Stuck e) {
+                    return smallest; // This JVM cannot simulate more, and the failure must still be reported.
+                }
+                removePassed(outcome);
+                if (outcome.thrown() instanceof AssertionError) {
+                    smallest = outcome;
+                    faults = fewer;
+                    System.err.println(faults.size() + " faults are left");
+                } else {
+                    from += size;
+                }
+            }
+        }
+        return smallest;
+    }
+
+    /** Performs the test. It leaves the schedule of its faults in the result. */
+    private Result simulate(@Nullable Decisions earlier) throws IOException, InterruptedException {
+        System.setProperty("ordeal.seed", Long.toString(seed));
+        return new LeadingMethod(TestLifecycle.class, "perform", type, method, arguments)
+                .simulate(seed, this::startAttempt, earlier, Optional.empty());
+    }
+
+    private void removePassed(Result last) throws IOException {
+        if (last.thrown() == null && !keepsAll) {
+            RunFolder.remove(runs());
+        }
+    }
+
+    /** Returns the folder for the files of the next simulation, and gives it a new folder for its runs. */
+    private Path startAttempt() {
+        attempts++;
+        System.setProperty(BuildEnvironment.STORE, runs().toString());
+        return Path.of(folder, "run-%08x".formatted(attempts));
+    }
+
+    /** Each simulation needs its own store: runs are named after the time, and all simulations start at one time. */
+    private Path runs() {
+        return Path.of(store, "%s-%08x".formatted(Path.of(folder).getFileName(), attempts));
+    }
+
+    private static Failure failure(Result result) {
+        Throwable thrown = Objects.requireNonNull(result.thrown());
+        return new Failure(message(thrown) + faults(result.left()), thrown);
+    }
+
+    private static String message(Throwable thrown) {
+        return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
+    }
+
+    private static String faults(String schedule) {
+        String text = inOneLine(schedule);
+        return text.isEmpty() ? "" : "%n  faults: %s".formatted(text);
+    }
+
+    /** Returns the faults as the property {@code ordeal.schedule} takes them. */
+    private static String inOneLine(String schedule) {
+        return schedule.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.strip().replaceAll("\\s+", " "))
+                .collect(joining("; "));
+    }
+}

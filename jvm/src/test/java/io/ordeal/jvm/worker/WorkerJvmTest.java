@@ -1,0 +1,99 @@
+package io.ordeal.jvm.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ordeal.jvm.jdk.PatchedJdk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerJvmTest {
+
+    private static long pid(WorkerJvm worker) throws IOException {
+        return worker.perform(() -> ProcessHandle.current().pid(), () -> false).orElseThrow();
+    }
+
+    @Test
+    void jvmIsKeptUntilATaskThrows() throws IOException {
+        long first;
+        Path folder;
+        try (WorkerJvm worker = WorkerJvm.take()) {
+            first = pid(worker);
+            folder = worker.newFolder();
+        }
+        assertThat(folder).doesNotExist();
+
+        try (WorkerJvm worker = WorkerJvm.take()) {
+            assertThat(pid(worker)).isEqualTo(first);
+            WorkerTask<String> failing = () -> {
+                throw new IOException("no jars");
+            };
+            assertThatThrownBy(() -> worker.perform(failing, () -> false)).hasMessage("no jars");
+        }
+        assertThat(ProcessHandle.of(first)).isEmpty();
+        assertThat(folder.getParent()).doesNotExist();
+    }
+
+    @Test
+    void deathOfTheJvmIsReported() throws IOException {
+        try (WorkerJvm worker = WorkerJvm.take()) {
+            WorkerTask<String> dying = () -> {
+                Runtime.getRuntime().halt(7);
+                return "";
+            };
+            assertThatThrownBy(() -> worker.perform(dying, () -> false)).hasMessageContaining("status 7");
+        }
+    }
+
+    /** Has a worker that prints its process ID, and never ends its task. */
+    static final class Parent {
+
+        private Parent() {}
+
+        public static void main(String[] arguments) throws IOException {
+            WorkerTask<String> endless = () -> {
+                System.out.println("worker " + ProcessHandle.current().pid());
+                new CountDownLatch(1).await();
+                return "";
+            };
+            WorkerJvm.take().perform(endless, () -> false);
+        }
+    }
+
+    @Test
+    void busyWorkerEndsWithAKilledParentAndLeavesNoFiles(@TempDir Path temporary) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = new ProcessBuilder(java, "-Djava.io.tmpdir=" + temporary, Parent.class.getName());
+        command.environment().put("CLASSPATH", PatchedJdk.classPath());
+        Process parent = command.start();
+        String line = parent.errorReader()
+                .lines()
+                .filter(each -> each.startsWith("worker "))
+                .findFirst()
+                .orElseThrow();
+        Path status = Path.of("/proc", line.substring("worker ".length()), "status");
+        assertThat(temporary).isNotEmptyDirectory();
+
+        parent.destroyForcibly();
+
+        // A process stays a zombie if nobody collects it, as in some containers.
+        for (int waits = 0; waits < 3000 && isRunning(status); waits++) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        assertThat(isRunning(status)).isFalse();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    private static boolean isRunning(Path status) {
+        try {
+            return !Files.readString(status).contains("(zombie)");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
