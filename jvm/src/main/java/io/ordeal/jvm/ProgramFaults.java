@@ -4,7 +4,7 @@ import io.ordeal.jvm.machine.ProcessClock;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.jvm.machine.VirtualDisk;
-import io.ordeal.jvm.machine.VirtualNetwork.Impaired;
+import io.ordeal.jvm.net.VirtualNetwork.Impaired;
 import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.DiskFault;

@@ -138,7 +138,6 @@ public record PatchedJdk(Path folder) {
                 "--finalization=disabled",
                 // Compiled code would throw exceptions without a message and a stack.
                 "-XX:-OmitStackTraceInFastThrow",
-                "-Djava.nio.channels.spi.SelectorProvider=io.ordeal.jvm.machine.SimulatedSelectorProvider",
                 // All processes would share connections that are kept.
                 "-Dhttp.keepAlive=false",
                 // What Netty finds of leaks depends on when garbage is collected.

@@ -16,6 +16,7 @@ final class Subjects {
         all.add(Subjects::files);
         all.add(InterfacePatch::declare);
         all.add(RandomPatch::declare);
+        all.add(SocketPatch::declare);
         all.add(ThreadPatch::declare);
         return all.stream().map(Subjects::declared).toList();
     }

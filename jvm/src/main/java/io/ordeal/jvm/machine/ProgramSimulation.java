@@ -5,6 +5,7 @@ import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.Simulator;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
+import io.ordeal.jvm.net.VirtualNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ public final class ProgramSimulation implements Simulator {
     private final Random random;
     private final Scheduler scheduler;
     private final Decisions decisions;
-    private final VirtualNetwork network = new VirtualNetwork(this);
+    private final VirtualNetwork network = new VirtualNetwork(new SimulationScheduler(this));
     private final VirtualDisk disk;
     private final Watchdog watchdog;
     private final Path logs;
@@ -92,8 +93,8 @@ public final class ProgramSimulation implements Simulator {
     }
 
     /** Lets the JDK load what provides sockets and addresses, while it still looks for them beside this class. */
-    private static void provideNetwork(String host) {
-        SimulatedSocket.install();
+    private void provideNetwork(String host) {
+        network.install();
         try {
             Objects.requireNonNull(InetAddress.getByName(host));
         } catch (UnknownHostException e) {
@@ -106,7 +107,7 @@ public final class ProgramSimulation implements Simulator {
     /** Makes a process on a host, which may have had others. */
     public SimulatedProcess process(String host) {
         var process = new SimulatedProcess(host, clocks.computeIfAbsent(host, _ -> new ProcessClock()), log(host));
-        network.join(process);
+        network.join(host);
         return process;
     }
 
@@ -132,7 +133,7 @@ public final class ProgramSimulation implements Simulator {
     public void kill(SimulatedProcess process) {
         decided(process, 1, "process", () -> "ends");
         process.end();
-        network.ended(process);
+        network.ended(process.host());
         disk.processEnded(process.host());
     }
 

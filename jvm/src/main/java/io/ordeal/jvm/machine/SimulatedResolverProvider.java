@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.net.VirtualNetwork;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
@@ -33,7 +34,7 @@ public final class SimulatedResolverProvider extends InetAddressResolverProvider
             if (!network.knows(host)) {
                 throw new UnknownHostException(host);
             }
-            return Stream.of(network.find(host, true));
+            return Stream.of(network.address(host));
         }
 
         @Override

@@ -1,0 +1,105 @@
+package io.ordeal.jvm.net;
+
+import io.ordeal.jvm.net.VirtualNetwork.Impaired;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A machine on the network. It has one address besides loopback, and runs one process at a time. */
+final class Host {
+
+    static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+    private final VirtualNetwork network;
+    private final String name;
+    private final int index;
+    private final InetAddress address;
+    private final Ports tcpPorts = new Ports();
+    private final Ports udpPorts = new Ports();
+    private final List<Impaired> impairments = new ArrayList<>();
+
+    /** The indexes of the hosts that its packets do not reach. */
+    private final BitSet unreachable = new BitSet();
+
+    /** What its process has open, by number. */
+    private final SortedMap<Integer, OpenFile> files = new TreeMap<>();
+
+    /** Null until its process first uses the network, which is when a JVM decides it. */
+    private @Nullable Boolean ipv6;
+
+    Host(VirtualNetwork network, String name, int index) {
+        this.network = network;
+        this.name = name;
+        this.index = index;
+        try {
+            int number = index + 1;
+            this.address = InetAddress.getByAddress(name, new byte[] {10, 0, (byte) (number >> 8), (byte) number});
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    VirtualNetwork network() {
+        return network;
+    }
+
+    String name() {
+        return name;
+    }
+
+    InetAddress address() {
+        return address;
+    }
+
+    Ports tcpPorts() {
+        return tcpPorts;
+    }
+
+    Ports udpPorts() {
+        return udpPorts;
+    }
+
+    List<Impaired> impairments() {
+        return impairments;
+    }
+
+    /** Whether a partition drops its packets to another host. */
+    boolean isCutFrom(Host to) {
+        return unreachable.get(to.index);
+    }
+
+    void setCutFrom(Host to, boolean cut) {
+        unreachable.set(to.index, cut);
+    }
+
+    /** Only its own process may ask. */
+    boolean hasIpv6() {
+        if (ipv6 == null) {
+            ipv6 = !network.scheduler().prefersIpv4();
+        }
+        return ipv6;
+    }
+
+    void opened(OpenFile file) {
+        files.put(file.number(), file);
+    }
+
+    void closed(OpenFile file) {
+        files.remove(file.number());
+    }
+
+    List<OpenFile> files() {
+        return List.copyOf(files.values());
+    }
+
+    /** Its process has ended. */
+    void closeAll() {
+        files().forEach(OpenFile::abandon);
+        ipv6 = null;
+    }
+}

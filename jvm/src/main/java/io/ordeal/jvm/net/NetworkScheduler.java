@@ -1,0 +1,27 @@
+package io.ordeal.jvm.net;
+
+import java.util.Random;
+
+/** What the network needs from the simulation: time, randomness, and the process that runs. */
+public interface NetworkScheduler {
+
+    /** Returns nanoseconds since the simulation began. */
+    long now();
+
+    /** Runs an action at a time, outside of all threads. */
+    void at(long time, Runnable action);
+
+    Random random();
+
+    /** Returns the name of the host whose process runs. */
+    String runningHost();
+
+    /** Whether the process that runs has switched off IPv6. */
+    boolean prefersIpv4();
+
+    /** The process that runs has begun to accept connections from other hosts on a port. */
+    void listens(int port);
+
+    /** The process that runs sends bytes to a host. They have to be the same whenever this seed is simulated, and must not change later. */
+    void sends(String host, byte[] bytes);
+}

@@ -1,0 +1,166 @@
+package io.ordeal.jvm.net;
+
+import java.util.ArrayDeque;
+
+/**
+ * One direction of a connection: the segments that were sent and have not arrived. They arrive in order. They wait while a partition is in the way, or the
+ * receiver has no room. It needs one timer at a time, which is the link itself.
+ */
+final class TcpLink implements Runnable {
+
+    private static final byte[] NO_BYTES = {};
+
+    private final TcpConnection sender;
+    private final TcpConnection receiver;
+    private final Host from;
+    private final Host to;
+    private final VirtualNetwork network;
+    private final ArrayDeque<Segment> segments = new ArrayDeque<>(4);
+    private long lastArrival;
+
+    /** The bytes in {@link #segments}. */
+    private int travelling;
+
+    /** The bytes that have arrived, but whose acknowledgements a partition drops. */
+    private int unacknowledged;
+
+    private boolean hasTimer;
+    private boolean awaitsHeal;
+    private boolean stalled;
+    private boolean aborted;
+
+    enum Kind {
+        SYN_ACK,
+        DATA,
+        URGENT,
+        FIN,
+        RESET
+    }
+
+    private record Segment(Kind kind, byte[] bytes, long arrival) {}
+
+    TcpLink(TcpConnection sender, TcpConnection receiver) {
+        this.sender = sender;
+        this.receiver = receiver;
+        this.from = sender.host();
+        this.to = receiver.host();
+        this.network = from.network();
+    }
+
+    TcpConnection receiver() {
+        return receiver;
+    }
+
+    /** Returns how many bytes take room in the send buffer. */
+    int buffered() {
+        return travelling + unacknowledged;
+    }
+
+    boolean isEmpty() {
+        return segments.isEmpty() && unacknowledged == 0;
+    }
+
+    void send(Kind kind) {
+        send(kind, NO_BYTES);
+    }
+
+    void send(Kind kind, byte[] bytes) {
+        lastArrival = Math.max(lastArrival, network.scheduler().now() + network.segmentDelay(from, to));
+        segments.add(new Segment(kind, bytes, lastArrival));
+        travelling += bytes.length;
+        if (stalled) {
+            network.count("dropped", from, to);
+        }
+        deliver();
+    }
+
+    /** Sends a reset. Segments that are on the wire arrive before it, but none is sent again. */
+    void abort() {
+        aborted = true;
+        if (stalled) {
+            dropAllButReset();
+        }
+        send(Kind.RESET);
+    }
+
+    /** Drops everything, because the sender has received a reset. */
+    void clear() {
+        segments.clear();
+        travelling = 0;
+        unacknowledged = 0;
+    }
+
+    private void dropAllButReset() {
+        segments.removeIf(segment -> segment.kind != Kind.RESET);
+        travelling = 0;
+    }
+
+    @Override
+    public void run() {
+        hasTimer = false;
+        deliver();
+    }
+
+    /** Hands over the segments that can arrive now. */
+    void deliver() {
+        while (!stalled && !segments.isEmpty()) {
+            Segment next = segments.element();
+            if (next.arrival > network.scheduler().now()) {
+                if (!hasTimer) {
+                    hasTimer = true;
+                    network.scheduler().at(next.arrival, this);
+                }
+                return;
+            }
+            if (from.isCutFrom(to)) {
+                stall();
+            } else if (next.kind != Kind.DATA || receiver.hasRoom()) {
+                arrive(segments.remove());
+            } else if (aborted) {
+                dropAllButReset();
+            } else {
+                return;
+            }
+        }
+    }
+
+    private void arrive(Segment segment) {
+        travelling -= segment.bytes.length;
+        if (to.isCutFrom(from)) {
+            unacknowledged += segment.bytes.length;
+            awaitHeal();
+        }
+        receiver.receive(segment.kind, segment.bytes);
+        if (unacknowledged == 0) {
+            sender.acknowledged();
+        }
+    }
+
+    private void stall() {
+        stalled = true;
+        network.count("dropped", from, to);
+        if (aborted) {
+            dropAllButReset();
+        }
+        awaitHeal();
+    }
+
+    private void awaitHeal() {
+        if (!awaitsHeal) {
+            awaitsHeal = true;
+            network.afterPartition(this::retransmit);
+        }
+    }
+
+    private void retransmit() {
+        awaitsHeal = false;
+        stalled = false;
+        if (unacknowledged > 0 && (to.isCutFrom(from) || from.isCutFrom(to))) {
+            awaitHeal();
+        } else if (unacknowledged > 0) {
+            unacknowledged = 0;
+            sender.acknowledged();
+        }
+        deliver();
+    }
+}
