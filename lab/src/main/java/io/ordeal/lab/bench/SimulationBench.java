@@ -52,6 +52,11 @@ public record SimulationBench(LongSupplier processorNanos, int runs) {
             this(workloads, faults, false, false);
         }
 
+        /** Returns the words that select it. */
+        public String words() {
+            return workloads + " " + faults + (idle ? " idle" : whole ? " whole" : " core");
+        }
+
         TestPlan plan(long seed) {
             String names =
                     workloads.equals(Workloads.ALL_NAMES) ? Workloads.draw(new SplittableRandom(seed)) : workloads;

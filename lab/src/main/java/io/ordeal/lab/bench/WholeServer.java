@@ -7,6 +7,7 @@ import io.ordeal.jvm.jdk.PatchedJdk;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +26,17 @@ public final class WholeServer {
      * @param jars with classes that take the place of these
      */
     public static TestPlan.Builder in(TestPlan.Builder plan, Path... jars) {
-        String classPath = Stream.concat(
-                        Stream.of(jars).map(jar -> jar.toAbsolutePath().toString()),
-                        Stream.of(PatchedJdk.classPath().split(File.pathSeparator)))
-                .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
-                .map("\"%s\""::formatted)
-                .collect(joining(", "));
-        return plan.system(NAME, """
+        Stream<Path> own = Stream.of(PatchedJdk.classPath().split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty())
+                .map(Path::of);
+        Stream<Path> all = Stream.concat(Stream.of(jars).map(Path::toAbsolutePath), own);
+        return plan.system(NAME, storeFile(all.filter(Files::exists).toList()));
+    }
+
+    /** Returns the text of a store file that runs it from these jars. */
+    public static String storeFile(List<Path> jars) {
+        String classPath = jars.stream().map("\"%s\""::formatted).collect(joining(", "));
+        return """
                 java:
                   jars: [%s]
                   main: io.ordeal.server.edge.ServerMain
@@ -42,6 +47,6 @@ public final class WholeServer {
                 port: 2379
                 peer: $node=http://$host:2380
                 api: etcd-v2
-                """.formatted(classPath));
+                """.formatted(classPath);
     }
 }

@@ -4,12 +4,19 @@ import io.ordeal.harness.cli.console.CommandException;
 import io.ordeal.lab.bench.RepeatedTiming;
 import io.ordeal.lab.bench.SimulationBench;
 import io.ordeal.lab.bench.SimulationBench.Row;
+import io.ordeal.lab.bench.series.Checkout;
+import io.ordeal.lab.bench.series.SeriesBench;
+import io.ordeal.lab.bench.series.SeriesBench.Simulated;
+import io.ordeal.lab.bench.series.SeriesResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,23 +35,32 @@ import picocli.CommandLine.Option;
             "               history file, the checkers, and garbage collection",
             "  ratio        simulated seconds per processor second",
             "  histories    checksum of all histories; a change that only makes it faster",
-            "               leaves it as it is"
+            "               leaves it as it is",
+            "",
+            "In a clone of the repository, it then runs series of ZooKeeper, Kafka and the",
+            "whole server as a user does, and counts all their JVMs. It downloads the jars.",
+            "",
+            "  valid        runs of each series with the verdict VALID",
+            "  speedup      the ratio of this checkout divided by that of --baseline"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footer = {
             "",
-            "Takes some minutes, with --quick about a minute. A long series is as fast as the",
-            "full bench says; in its first 200 runs, the JVM compiles most of the time.",
+            "Takes about a quarter of an hour, with --quick a few minutes. A slow baseline",
+            "takes longer. In the first 200 runs of the core, the JVM compiles most of the time.",
             "",
             "Examples:",
             "  ordeal bench simulation --quick",
-            "  ordeal bench simulation --json simulation.jsonl"
+            "  ordeal bench simulation --json simulation.jsonl",
+            "  ordeal bench simulation --rows series --baseline ../ordeal-main"
         })
 final class BenchSimulationCommand implements Callable<Integer> {
 
     private static final int QUICK_RUNS = 10;
     private static final int FULL_RUNS = 100;
+    private static final int QUICK_SEEDS = 2;
+    private static final int FULL_SEEDS = 50;
 
     @Option(names = "--quick", description = "Measure fewer runs")
     private boolean quick;
@@ -54,6 +70,21 @@ final class BenchSimulationCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Runs for each row (default 100; with --quick 10); a tenth of them for the whole server")
     private Optional<Integer> runs = Optional.empty();
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Seeds of each series (default 50; with --quick 2)")
+    private Optional<Integer> seeds = Optional.empty();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "FOLDER",
+            description = "Also measure each series on this other checkout, which must be built")
+    private Optional<Path> baseline = Optional.empty();
+
+    @Option(
+            names = "--rows",
+            paramLabel = "WORDS",
+            description = "Measure only rows with all of these words, such as core, whole, idle, series or kafka")
+    private String words = "";
 
     @Mixin
     private BenchReport.Output output = new BenchReport.Output();
@@ -81,19 +112,65 @@ final class BenchSimulationCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
-        int number = runs.orElse(quick ? QUICK_RUNS : FULL_RUNS);
-        if (number < 1) {
-            throw new CommandException("--runs: must be at least 1, not " + number);
+    public Integer call() throws IOException, InterruptedException {
+        var bench = new SimulationBench(
+                BenchSimulationCommand::processorNanos, positive("--runs", runs, quick ? QUICK_RUNS : FULL_RUNS));
+        int seedCount = positive("--seeds", seeds, quick ? QUICK_SEEDS : FULL_SEEDS);
+        List<Row> rows = SimulationBench.rows().stream()
+                .filter(row -> isChosen(row.words()))
+                .toList();
+        List<Simulated> systems = Stream.of(Simulated.values())
+                .filter(system -> isChosen(system.words()))
+                .toList();
+        if (rows.isEmpty() && systems.isEmpty()) {
+            throw new CommandException("--rows: no row has the words \"" + words + "\"; try core, whole or series");
         }
-        var bench = new SimulationBench(BenchSimulationCommand::processorNanos, number);
+        Optional<Checkout> other = baseline.map(Checkout::new);
+        if (other.isPresent() && !other.get().isBuilt()) {
+            throw new CommandException("--baseline: %s is not a built checkout; run ./ordeal --version in it first"
+                    .formatted(baseline.orElseThrow()));
+        }
         try (var report = output.begin()) {
-            report.print(SimulationBench.head());
-            for (Row row : SimulationBench.rows()) {
+            if (!rows.isEmpty()) {
+                report.print(SimulationBench.head());
+            }
+            for (Row row : rows) {
                 report.status(row.workloads() + ", faults: " + row.faults() + " …");
                 report.add(bench.measure(row));
             }
+            if (!systems.isEmpty()) {
+                measureSeries(systems, other, seedCount, report);
+            }
         }
         return 0;
+    }
+
+    private static void measureSeries(
+            List<Simulated> systems, Optional<Checkout> baseline, int seeds, BenchReport report)
+            throws IOException, InterruptedException {
+        var own = new Checkout(Path.of(System.getProperty("ordeal.project", ".")));
+        if (!own.isBuilt()) {
+            report.print("The series are skipped: they need a clone of the repository, started as ./ordeal.");
+            return;
+        }
+        report.print(SeriesResult.head());
+        try (var bench = new SeriesBench(own, baseline, seeds, what -> report.status(what + " …"))) {
+            for (Simulated system : systems) {
+                report.add(bench.measure(system));
+            }
+        }
+    }
+
+    private boolean isChosen(String row) {
+        return Stream.of(words.toLowerCase(Locale.ROOT).split("[, ]+"))
+                .allMatch(row.toLowerCase(Locale.ROOT)::contains);
+    }
+
+    private static int positive(String option, Optional<Integer> given, int usual) {
+        int number = given.orElse(usual);
+        if (number < 1) {
+            throw new CommandException(option + ": must be at least 1, not " + number);
+        }
+        return number;
     }
 }

@@ -27,6 +27,9 @@ class BenchCommandTest {
                 "bench checker --memory much",
                 "bench checker --runs 0",
                 "bench checker --elle nowhere.jar",
+                "bench simulation --rows nothing",
+                "bench simulation --seeds 0",
+                "bench simulation --baseline nowhere",
                 "bench tracing --rounds 0"
             })
     void misuseIsAnsweredInOneLine(String arguments) {
