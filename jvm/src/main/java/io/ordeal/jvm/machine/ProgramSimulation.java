@@ -38,6 +38,7 @@ public final class ProgramSimulation implements Simulator {
     private final Scheduler scheduler;
     private final Decisions decisions;
     private final VirtualNetwork network = new VirtualNetwork(new SimulationScheduler(this));
+    private final Boundary boundary = new Boundary(this);
     private final VirtualDisk disk;
     private final Watchdog watchdog;
     private final Path logs;
@@ -80,6 +81,7 @@ public final class ProgramSimulation implements Simulator {
     public void run(String host, Runnable program) throws InterruptedException {
         current = this;
         ProcessOutput.install();
+        boundary.install();
         SimulatedProcess process = process(host);
         provideNetwork(host);
         Machine.install(this);
@@ -184,6 +186,10 @@ public final class ProgramSimulation implements Simulator {
         return network;
     }
 
+    public Boundary boundary() {
+        return boundary;
+    }
+
     public VirtualDisk disk() {
         return disk;
     }
@@ -251,6 +257,7 @@ public final class ProgramSimulation implements Simulator {
 
     @Override
     public Future<?> schedule(Runnable action, long nanos) {
+        decisions.timer(nanos);
         Slice running = scheduler.running();
         long real = running == null ? nanos : running.process().clock().real(nanos);
         return scheduler.at(now() + Math.clamp(real, 0, Long.MAX_VALUE - now()), action);

@@ -170,6 +170,7 @@ final class Scheduler {
             return;
         }
         slice.run().run();
+        simulation.decisions().stopped(now, slice, Machine.steps(), ready.size());
         now += FASTEST_SLICE + random.nextInt(SLICE_SPREAD);
         if (JdkInternals.waitsForMonitor(slice.thread())) {
             atMonitors.put(slice.thread().threadId(), slice);
