@@ -54,8 +54,8 @@ public record Checkout(Path folder) {
         Path classes = Files.createDirectories(into.resolve("classes"));
         String classPath = Stream.of(List.of(classes, folder.resolve("junit/src/main/resources")), jars(), libraries())
                 .flatMap(List::stream)
-                // Without a configuration, Logback would print every debug line of the clients.
-                .filter(entry -> !entry.getFileName().toString().startsWith("logback-"))
+                // These would log for the clients. A project does not get them from Ordeal.
+                .filter(entry -> !entry.getFileName().toString().matches("(logback|ordeal-server)-.*"))
                 .map(Path::toString)
                 .collect(joining(File.pathSeparator));
         var command = new ArrayList<>(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,7 +22,7 @@ public final class SeriesBench implements AutoCloseable {
     /** The length of a run in JUnit by default. */
     private static final int SECONDS = 15;
 
-    private static final Pattern VALID = Pattern.compile("runs?\\b.*?(\\d+) valid");
+    private static final Pattern VALID = Pattern.compile("(\\d[\\d,]*) valid");
 
     private final Checkout own;
     private final Optional<Checkout> baseline;
@@ -83,12 +82,16 @@ public final class SeriesBench implements AutoCloseable {
     private Measured measure(Simulated system, Checkout checkout) throws IOException, InterruptedException {
         status.accept("%s: %s seeds on %s".formatted(system.title, seeds, checkout.folder()));
         FinishedCommand series = run(system, checkout, seeds, SECONDS);
-        Matcher valid = VALID.matcher(series.output());
-        if (series.exitCode() != 0 || !valid.find()) {
+        if (series.exitCode() != 0) {
             throw new IOException("the series of %s on %s has ended with status %s:%n%s"
                     .formatted(system.title, checkout.folder(), series.exitCode(), series.end()));
         }
-        return new Measured(series.processorTime().toMillis() / 1000.0, Integer.parseInt(valid.group(1)));
+        // The command line sums up only a series of several runs.
+        int valid = VALID.matcher(series.output())
+                .results()
+                .map(count -> Integer.parseInt(count.group(1).replace(",", "")))
+                .reduce(seeds, (_, later) -> later);
+        return new Measured(series.processorTime().toMillis() / 1000.0, valid);
     }
 
     private FinishedCommand run(Simulated system, Checkout checkout, int runs, int seconds)
