@@ -1,14 +1,10 @@
 package io.ordeal.jvm.machine;
 
-import io.ordeal.jvm.hook.JdkInternals;
 import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -43,9 +39,7 @@ final class Scheduler {
     private final Watchdog watchdog;
     private final boolean races;
     private final List<Slice> ready = new ArrayList<>();
-    /** Threads that wait for monitors, by their numbers. */
-    private final Map<Long, Slice> atMonitors = new LinkedHashMap<>();
-
+    private final MonitorWaits monitors = new MonitorWaits();
     private final TimerQueue timers = new TimerQueue();
     private final IdentityHashMap<Thread, Slice> pinned = new IdentityHashMap<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
@@ -81,6 +75,7 @@ final class Scheduler {
         }));
         try {
             awaitEnd();
+            monitors.release();
         } finally {
             over = true;
         }
@@ -137,9 +132,7 @@ final class Scheduler {
     }
 
     private void step() {
-        if (!atMonitors.isEmpty()) {
-            unblock();
-        }
+        monitors.unblock();
         timers.runUntil(now);
         if (first != null && first.isOver()) {
             giveUp("The test has ended its own process");
@@ -169,27 +162,11 @@ final class Scheduler {
             LockSupport.unpark(slice.carrier());
             return;
         }
+        monitors.resumes(slice.thread());
         slice.run().run();
         simulation.decisions().stopped(now, slice, Machine.steps(), ready.size());
         now += FASTEST_SLICE + random.nextInt(SLICE_SPREAD);
-        if (JdkInternals.waitsForMonitor(slice.thread())) {
-            atMonitors.put(slice.thread().threadId(), slice);
-        }
-    }
-
-    /** Lets threads go on whose monitor has become free; the JVM has listed them while the last slice ran. */
-    private void unblock() {
-        boolean any = false;
-        for (Iterator<Slice> waiting = atMonitors.values().iterator(); waiting.hasNext(); ) {
-            Slice slice = waiting.next();
-            any |= JdkInternals.mayEnterMonitor(slice.thread());
-            if (!JdkInternals.waitsForMonitor(slice.thread()) || slice.process().isOver()) {
-                waiting.remove();
-            }
-        }
-        if (any) {
-            JdkInternals.unblockThreads();
-        }
+        monitors.stopped(slice);
     }
 
     /** Takes a thread that can go on. */
