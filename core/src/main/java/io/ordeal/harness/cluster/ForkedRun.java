@@ -21,6 +21,11 @@ public interface ForkedRun extends AutoCloseable {
     /** Performs the plan once more, and returns a note if the second run differs. Never fails, so that no violation is hidden. */
     Optional<Finding> repeat();
 
+    /** Performs the plan at least twice in new JVMs. Returns what the runs did where they first differ; empty if they do not. */
+    default Optional<String> whyRunsDiffer() throws IOException {
+        return Optional.empty();
+    }
+
     @Override
     void close();
 }

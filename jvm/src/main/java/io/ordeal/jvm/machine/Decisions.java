@@ -30,9 +30,9 @@ public final class Decisions {
     private static final long PRIME = 0x100000001b3L;
 
     /** How many decisions keep their details without being watched, and how many bytes of output these may have. */
-    private static final int DETAILED = 30_000;
+    private static final int DETAILED = 10_000;
 
-    private static final int DETAILED_BYTES = 4 << 20;
+    private static final int DETAILED_BYTES = 1 << 20;
 
     private static final int WRITTEN_BYTES = 8 << 10;
 
@@ -45,7 +45,7 @@ public final class Decisions {
     private final Comparison comparison = new Comparison();
     private final List<Note> notes = new ArrayList<>();
     private final SortedMap<String, Integer> machineFiles = new TreeMap<>();
-    private final Watch watch;
+    private Watch watch = Watch.NOTHING;
     private Optional<ProcessTrace> trace = Optional.empty();
     private long[] marks = new long[1024];
     private int count;
@@ -74,14 +74,13 @@ public final class Decisions {
 
     /** @param earlier the decisions of another run with the same seed; null if there was none */
     Decisions(@Nullable Decisions earlier) {
-        this(earlier == null ? null : Watch.against(earlier.recording()));
         this.earlier = earlier == null ? null : earlier.recording();
+        noteSimulation();
     }
 
-    /** @param watch null to watch nothing */
-    Decisions(@Nullable Watch watch) {
-        this.watch = watch == null ? Watch.NOTHING : watch;
-        noteSimulation();
+    /** Lets it record stacks for some decisions. Call it before the simulation runs. */
+    public void watch(Watch next) {
+        watch = next;
     }
 
     private static void noteSimulation() {

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.decision.Watch;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -53,10 +54,24 @@ public final class LeadingMethod {
      */
     public Result simulate(long seed, Supplier<Path> folders, @Nullable Decisions earlier, Optional<String> traced)
             throws IOException, InterruptedException {
+        return simulate(
+                seed, folders, earlier == null ? Watch.NOTHING : Watch.against(earlier.recording()), traced, earlier);
+    }
+
+    /** Runs the method in a simulation, and records stacks for the decisions that are watched. */
+    public Result simulate(long seed, Supplier<Path> folders, Optional<String> traced, Watch watch)
+            throws IOException, InterruptedException {
+        return simulate(seed, folders, watch, traced, null);
+    }
+
+    private Result simulate(
+            long seed, Supplier<Path> folders, Watch watch, Optional<String> traced, @Nullable Decisions earlier)
+            throws IOException, InterruptedException {
         List<Path> classPath = Artifacts.classPath(List.of());
         while (true) {
             Path files = folders.get();
             var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"), earlier);
+            simulation.decisions().watch(watch);
             Optional<ProcessTrace> trace = traced.map(ProcessTrace::new);
             trace.ifPresent(simulation.decisions()::trace);
             var thrown = new AtomicReference<@Nullable Throwable>();
