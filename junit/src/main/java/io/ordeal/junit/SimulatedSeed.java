@@ -5,7 +5,8 @@ import static java.util.stream.Collectors.joining;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.run.CrashPointCoverage;
 import io.ordeal.harness.store.RunFolder;
-import io.ordeal.jvm.machine.Decisions;
+import io.ordeal.jvm.decision.Recording;
+import io.ordeal.jvm.decision.Watch;
 import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.LeadingMethod.Result;
 import io.ordeal.jvm.machine.Watchdog;
@@ -63,9 +64,11 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
      * What came of a seed.
      *
      * @param failure null if the test has passed
+     * @param recording null if the test has passed
      * @param points the crash points that it has reached, as {@link CrashPointCoverage#byWord} has them
      */
-    record Outcome(@Nullable Failure failure, Map<String, Map<String, Long>> points) implements Serializable {}
+    record Outcome(@Nullable Failure failure, @Nullable Recording recording, Map<String, Map<String, Long>> points)
+            implements Serializable {}
 
     /** How a test has failed, with the place in its own code. */
     static final class Failure extends AssertionError {
@@ -82,23 +85,38 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
         }
     }
 
-    /** Runs the seed that has just failed in a JVM again, to see whether it repeats. Shrinks it if that is asked for. */
-    record Explanation() implements WorkerTask<Failure> {
-
+    /** Shrinks the seed that has just failed in a JVM, if that is asked for. */
+    record Shrinking() implements WorkerTask<Failure> {
         @Override
         public Failure perform() throws IOException, InterruptedException {
             var last = failed.orElseThrow();
             failed = Optional.empty();
-            return last.getKey().explain(last.getValue());
+            if (!Boolean.getBoolean(SHRINK)) {
+                return failure(last.getValue());
+            }
+            // Shrinking changes the property for the schedule.
+            WorkerJvm.retireThisJvm();
+            return failure(last.getKey().shrink(last.getValue()));
+        }
+    }
+
+    /** Runs a seed only for its decisions, and keeps no run folder. */
+    record Recorded(SimulatedSeed seed, Watch watch) implements WorkerTask<Recording> {
+        @Override
+        public Recording perform() throws IOException, InterruptedException {
+            Result result = seed.simulate(watch);
+            RunFolder.remove(seed.runs());
+            RunFolder.remove(Path.of(seed.folder));
+            return result.decisions().recording();
         }
     }
 
     @Override
     public Outcome perform() throws IOException, InterruptedException {
-        Result result = simulate(null);
+        Result result = simulate(Watch.NOTHING);
         if (result.thrown() != null) {
             failed = Optional.of(Map.entry(this, result));
-            return new Outcome(failure(result), Map.of());
+            return new Outcome(failure(result), result.decisions().recording(), Map.of());
         }
         CrashPointCoverage points = CrashPointCoverage.NONE;
         if (!keepsAll && Files.exists(runs())) {
@@ -107,25 +125,7 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
             }
         }
         removePassed(result);
-        return new Outcome(null, points.byWord());
-    }
-
-    private Failure explain(Result first) throws IOException, InterruptedException {
-        Result again = simulate(first.decisions());
-        removePassed(again);
-        String repeats = again.decisions()
-                .difference()
-                .map(difference ->
-                        "%nThis does not repeat from its seed, since the simulation does not control all that the programs do. The first difference is "
-                                        .formatted()
-                                + difference)
-                .orElse("");
-        if (!Boolean.getBoolean(SHRINK)) {
-            return failure(first).with(repeats);
-        }
-        // Shrinking changes the property for the schedule.
-        WorkerJvm.retireThisJvm();
-        return failure(shrink(first)).with(repeats);
+        return new Outcome(null, null, points.byWord());
     }
 
     /** Leaves out faults for as long as the test still fails, in ever smaller groups. */
@@ -139,7 +139,7 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
                 System.setProperty(BuildEnvironment.SCHEDULE, inOneLine(new Schedule(fewer).text()));
                 Result outcome;
                 try {
-                    outcome = simulate(null);
+                    outcome = simulate(Watch.NOTHING);
                 } catch (Watchdog.Stuck e) {
                     return smallest; // This JVM cannot simulate more, and the failure must still be reported.
                 }
@@ -157,10 +157,10 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
     }
 
     /** Performs the test. It leaves the schedule of its faults in the result. */
-    private Result simulate(@Nullable Decisions earlier) throws IOException, InterruptedException {
+    private Result simulate(Watch watch) throws IOException, InterruptedException {
         System.setProperty("ordeal.seed", Long.toString(seed));
         return new LeadingMethod(TestLifecycle.class, "perform", type, method, arguments)
-                .simulate(seed, this::startAttempt, earlier, Optional.empty());
+                .simulate(seed, this::startAttempt, Optional.empty(), watch);
     }
 
     private void removePassed(Result last) throws IOException {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -61,6 +62,10 @@ final class SimulatedTest {
 
     /** @throws AssertionError if the test fails; the message is that of the first failure */
     void perform() throws InterruptedException {
+        if (SeedRepetition.isWanted()) {
+            new SeedRepetition(test, arguments, store).check(first, BuildEnvironment.count("ordeal.seeds", seeds));
+            return;
+        }
         int workers = Math.min(
                 seeds,
                 BuildEnvironment.count("ordeal.workers", Runtime.getRuntime().availableProcessors()));
@@ -120,7 +125,7 @@ final class SimulatedTest {
                     CrashPointCoverage.ofWords(outcome.get().points()));
         } else if (thrown.isPresent() && !over.getAndSet(true)) {
             int runs = report(seed, "failed", began, CrashPointCoverage.NONE);
-            SimulatedSeed.Failure explained = explain(thrown.get(), worker);
+            SimulatedSeed.Failure explained = explain(seed, outcome.get(), worker);
             failure.set(given.isPresent() ? explained : explained.with("%n  runs:   %s".formatted(runs)));
         } else if (given.isEmpty()) {
             removeRuns(folder);
@@ -128,9 +133,14 @@ final class SimulatedTest {
     }
 
     /** A failure is reported whatever becomes of its second run. */
-    private static SimulatedSeed.Failure explain(SimulatedSeed.Failure thrown, WorkerJvm worker) {
+    private SimulatedSeed.Failure explain(long seed, SimulatedSeed.Outcome outcome, WorkerJvm worker) {
+        SimulatedSeed.Failure thrown = Objects.requireNonNull(outcome.failure());
         try {
-            return worker.perform(new SimulatedSeed.Explanation(), () -> false).orElse(thrown);
+            String repeats = new SeedRepetition(test, arguments, store)
+                    .explain(seed, worker, Objects.requireNonNull(outcome.recording()));
+            return worker.perform(new SimulatedSeed.Shrinking(), () -> false)
+                    .orElse(thrown)
+                    .with(repeats);
         } catch (IOException e) {
             return thrown.with("%nA second run of this seed failed: %s".formatted(e.getMessage()));
         }

@@ -13,8 +13,12 @@ import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.format.HistoryReader;
 import io.ordeal.histories.format.Truncation;
 import io.ordeal.histories.op.Event.Disturbance;
+import io.ordeal.jvm.decision.Recording;
+import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.repeat.Investigation;
 import io.ordeal.jvm.worker.WorkerJvm;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,7 +44,7 @@ final class ProgramRun implements ForkedRun {
         RunFolder folder = newFolder(worker);
         String node = traced.map(wanted -> wanted.node().value()).orElse(null);
         Optional<Outcome> outcome =
-                simulate(worker, new SimulatedPlan(folder.path().toString(), node, false));
+                simulate(worker, new SimulatedPlan(folder.path().toString(), node, Watch.NOTHING));
         boolean complete = outcome.isPresent();
         if (Files.exists(folder.nodes())) {
             RunFolder.remove(nodes);
@@ -79,12 +83,34 @@ final class ProgramRun implements ForkedRun {
             return Optional.empty();
         }
         try {
-            return simulate(worker, new SimulatedPlan(newFolder(worker).path().toString(), null, true))
-                    .map(Outcome::difference)
-                    .flatMap(first -> note("The first difference is " + first));
-        } catch (IOException | ClusterException e) {
-            return note("A second run failed: " + e.getMessage());
+            return Investigation.repeat(this::record, plan.seed(), worker, lastRecording(worker))
+                    .flatMap(ProgramRun::note);
+        } catch (IOException e) {
+            return interrupt.getAsBoolean() ? Optional.empty() : note("A second run failed: " + e.getMessage());
         }
+    }
+
+    @Override
+    public Optional<String> whyRunsDiffer() throws IOException {
+        try (WorkerJvm jvm = WorkerJvm.start()) {
+            return Investigation.repeat(this::record, plan.seed(), jvm, record(jvm, plan.seed(), Watch.NOTHING));
+        }
+    }
+
+    /** @param seed that of the plan */
+    private Recording record(WorkerJvm jvm, long seed, Watch watch) throws IOException {
+        try {
+            var _ = simulate(jvm, new SimulatedPlan(newFolder(jvm).path().toString(), null, watch))
+                    .orElseThrow(() -> new InterruptedIOException("it was interrupted"));
+        } catch (ClusterException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return lastRecording(jvm);
+    }
+
+    private Recording lastRecording(WorkerJvm jvm) throws IOException {
+        return jvm.perform(new SimulatedPlan.LastRecording(), interrupt)
+                .orElseThrow(() -> new InterruptedIOException("it was interrupted"));
     }
 
     private static Optional<Finding> note(String why) {

@@ -4,6 +4,8 @@ import io.ordeal.harness.cluster.TestedSystem;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.runner.RecordedRun;
 import io.ordeal.harness.store.RunFolder;
+import io.ordeal.jvm.decision.Recording;
+import io.ordeal.jvm.decision.Watch;
 import io.ordeal.jvm.machine.Decisions;
 import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.ProgramSimulation;
@@ -14,6 +16,7 @@ import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The plan in a folder, which a {@link WorkerJvm} simulates. It leaves the history in that folder.
  *
  * @param traced the node whose trace is wanted; null for none
- * @param isRepetition whether the run is compared with the one before it in the same JVM
+ * @param watch the decisions for which it records stacks
  */
-record SimulatedPlan(String folder, @Nullable String traced, boolean isRepetition)
-        implements WorkerTask<SimulatedPlan.Outcome> {
+record SimulatedPlan(String folder, @Nullable String traced, Watch watch) implements WorkerTask<SimulatedPlan.Outcome> {
 
     /** The decisions of the last run in this JVM. */
     private static @Nullable Decisions last;
@@ -34,9 +36,16 @@ record SimulatedPlan(String folder, @Nullable String traced, boolean isRepetitio
      * What came of a run.
      *
      * @param problem why the run was not possible; null if it was
-     * @param difference the first decision that the run before did not make; null if there is none
      */
-    record Outcome(@Nullable String problem, @Nullable String difference, List<String> trace) implements Serializable {}
+    record Outcome(@Nullable String problem, List<String> trace) implements Serializable {}
+
+    /** Fetches the decisions of the last run in a JVM. Most runs need none. */
+    record LastRecording() implements WorkerTask<Recording> {
+        @Override
+        public Recording perform() {
+            return Objects.requireNonNull(last).recording();
+        }
+    }
 
     @Override
     public Outcome perform() throws IOException, InterruptedException {
@@ -46,13 +55,12 @@ record SimulatedPlan(String folder, @Nullable String traced, boolean isRepetitio
                 .simulate(
                         seed,
                         () -> Path.of(folder, "programs-" + attempts.incrementAndGet()),
-                        isRepetition ? last : null,
-                        Optional.ofNullable(traced));
+                        Optional.ofNullable(traced),
+                        watch);
         last = result.decisions();
         Throwable thrown = result.thrown();
         return new Outcome(
                 thrown == null ? null : String.valueOf(thrown.getMessage()),
-                result.decisions().difference().orElse(null),
                 result.trace().map(trace -> List.copyOf(trace.lines())).orElse(List.of()));
     }
 

@@ -63,9 +63,18 @@ public final class WorkerJvm implements AutoCloseable {
 
     /** Returns an idle JVM with the present class path and {@code ordeal.} properties, or starts one. */
     public static WorkerJvm take() throws IOException {
+        return get(true);
+    }
+
+    /** Starts a JVM that has not simulated anything yet. */
+    public static WorkerJvm start() throws IOException {
+        return get(false);
+    }
+
+    private static WorkerJvm get(boolean mayBeUsed) throws IOException {
         ProcessBuilder command = PatchedJdk.ofThisJvm().command(List.of(WorkerMain.class.getName()));
         List<Object> kind = List.of(command.command().stream().sorted().toList(), command.environment());
-        Optional<WorkerJvm> idle = POOL.take(kind);
+        Optional<WorkerJvm> idle = mayBeUsed ? POOL.take(kind) : Optional.empty();
         return idle.isPresent() ? idle.get() : POOL.add(new WorkerJvm(command, kind));
     }
 
