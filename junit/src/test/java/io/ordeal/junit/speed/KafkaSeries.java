@@ -19,7 +19,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Three nodes of Kafka with KRaft. A set is a topic with one partition. */
 class KafkaSeries {
 
-    /** With the default timeouts, a failover takes longer than a fault lasts. */
+    /**
+     * With the default timeouts, a failover takes longer than a fault lasts. The cleaner's default buffer of 128 MiB
+     * would exhaust the heap of a baseline that keeps killed processes.
+     */
     private static final String CONFIG = """
             process.roles=broker,controller
             node.id=$id
@@ -30,6 +33,7 @@ class KafkaSeries {
             log.dirs=$data
             default.replication.factor=3
             min.insync.replicas=2
+            log.cleaner.dedupe.buffer.size=2097152
             broker.heartbeat.interval.ms=300
             broker.session.timeout.ms=1500
             controller.quorum.fetch.timeout.ms=1000

@@ -27,6 +27,9 @@ final class MeasuredSeries {
     /** The property with the file that gets a line for each run. */
     private static final String VERDICTS = "ordeal.verdicts";
 
+    /** The property with the seed of the first faults. */
+    private static final String FIRST = "ordeal.first";
+
     private MeasuredSeries() {}
 
     /** Runs the test class that the argument names, and prints how many runs were valid. */
@@ -51,7 +54,7 @@ final class MeasuredSeries {
      * always the same, so every series has the same faults. No verdict ends the series.
      */
     static void run(Sets<?> test) throws IOException {
-        long faults = Long.getLong("ordeal.seed") % Integer.getInteger("ordeal.seeds") + 1;
+        long faults = Long.getLong("ordeal.seed") % Integer.getInteger("ordeal.seeds") + Long.getLong(FIRST);
         Run run = test.under(PARTITION, KILL).seed(faults).run();
         Files.writeString(Path.of(System.getProperty(VERDICTS)), run.verdict().name() + "\n", APPEND);
     }

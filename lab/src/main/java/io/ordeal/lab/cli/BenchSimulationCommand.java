@@ -81,6 +81,12 @@ final class BenchSimulationCommand implements Callable<Integer> {
     private Optional<Path> baseline = Optional.empty();
 
     @Option(
+            names = "--baseline-parts",
+            paramLabel = "N",
+            description = "Split each series of a baseline that runs out of memory into N, with new JVMs (default 1)")
+    private Optional<Integer> parts = Optional.empty();
+
+    @Option(
             names = "--rows",
             paramLabel = "WORDS",
             description = "Measure only rows with all of these words, such as core, whole, idle, series or kafka")
@@ -116,6 +122,7 @@ final class BenchSimulationCommand implements Callable<Integer> {
         var bench = new SimulationBench(
                 BenchSimulationCommand::processorNanos, positive("--runs", runs, quick ? QUICK_RUNS : FULL_RUNS));
         int seedCount = positive("--seeds", seeds, quick ? QUICK_SEEDS : FULL_SEEDS);
+        int partCount = positive("--baseline-parts", parts, 1);
         List<Row> rows = SimulationBench.rows().stream()
                 .filter(row -> isChosen(row.words()))
                 .toList();
@@ -139,14 +146,14 @@ final class BenchSimulationCommand implements Callable<Integer> {
                 report.add(bench.measure(row));
             }
             if (!systems.isEmpty()) {
-                measureSeries(systems, other, seedCount, report);
+                measureSeries(systems, other, seedCount, partCount, report);
             }
         }
         return 0;
     }
 
     private static void measureSeries(
-            List<Simulated> systems, Optional<Checkout> baseline, int seeds, BenchReport report)
+            List<Simulated> systems, Optional<Checkout> baseline, int seeds, int parts, BenchReport report)
             throws IOException, InterruptedException {
         var own = new Checkout(Path.of(System.getProperty("ordeal.project", ".")));
         if (!own.isBuilt()) {
@@ -156,7 +163,7 @@ final class BenchSimulationCommand implements Callable<Integer> {
         report.print(SeriesResult.head());
         try (var bench = new SeriesBench(own, baseline, seeds, what -> report.status(what + " …"))) {
             for (Simulated system : systems) {
-                report.add(bench.measure(system));
+                report.add(bench.measure(system, parts));
             }
         }
     }

@@ -6,6 +6,7 @@ import io.ordeal.lab.bench.series.SeriesResult.Measured;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ public final class SeriesBench implements AutoCloseable {
     private final Consumer<String> status;
     private final Path folder = Files.createTempDirectory("ordeal-bench");
     private final Map<Checkout, String> classPaths = new LinkedHashMap<>();
+
+    private record Runs(int first, int count, int seconds) {}
 
     /** A system that is simulated. */
     public enum Simulated {
@@ -58,60 +61,73 @@ public final class SeriesBench implements AutoCloseable {
         this.status = status;
     }
 
-    /** Measures this checkout before and after the baseline, so that a drift of the machine's speed cancels out. */
-    public SeriesResult measure(Simulated system) throws IOException, InterruptedException {
+    /**
+     * Measures this checkout before and after the baseline, so that a drift of the machine's speed cancels out.
+     *
+     * @param parts into how many shorter series that of the baseline is split
+     */
+    public SeriesResult measure(Simulated system, int parts) throws IOException, InterruptedException {
         prepare(system, own);
         if (baseline.isEmpty()) {
-            return new SeriesResult(system.title, seeds, seeds * SECONDS, List.of(measure(system, own)), null);
+            return new SeriesResult(system.title, seeds, seeds * SECONDS, List.of(measure(system, own, 1)), null);
         }
         prepare(system, baseline.get());
-        Measured before = measure(system, own);
-        Measured other = measure(system, baseline.get());
-        return new SeriesResult(system.title, seeds, seeds * SECONDS, List.of(before, measure(system, own)), other);
+        Measured before = measure(system, own, 1);
+        Measured other = measure(system, baseline.get(), parts);
+        return new SeriesResult(system.title, seeds, seeds * SECONDS, List.of(before, measure(system, own, 1)), other);
     }
 
     /** A short run fills the caches that a user fills only once: the jars of programs, and the patched JDK. */
     private void prepare(Simulated system, Checkout checkout) throws IOException, InterruptedException {
         status.accept("%s: preparing %s".formatted(system.title, checkout.folder()));
-        run(system, checkout, 1, 1);
+        run(system, checkout, new Runs(1, 1, 1));
         if (system == Simulated.SERVER) {
-            run(system, checkout, 1, 1); // The launcher records its AOT cache in its second run.
+            run(system, checkout, new Runs(1, 1, 1)); // The launcher records its AOT cache in its second run.
         }
     }
 
-    private Measured measure(Simulated system, Checkout checkout) throws IOException, InterruptedException {
-        status.accept("%s: %s seeds on %s".formatted(system.title, seeds, checkout.folder()));
-        FinishedCommand series = run(system, checkout, seeds, SECONDS);
-        if (series.exitCode() != 0) {
-            throw new IOException("the series of %s on %s has ended with status %s:%n%s"
-                    .formatted(system.title, checkout.folder(), series.exitCode(), series.end()));
+    private Measured measure(Simulated system, Checkout checkout, int parts) throws IOException, InterruptedException {
+        Duration time = Duration.ZERO;
+        int valid = 0;
+        int size = Math.ceilDiv(seeds, parts);
+        for (int first = 1; first <= seeds; first += size) {
+            var runs = new Runs(first, Math.min(size, seeds - first + 1), SECONDS);
+            status.accept("%s: seeds %s to %s on %s"
+                    .formatted(system.title, first, first + runs.count - 1, checkout.folder()));
+            FinishedCommand series = run(system, checkout, runs);
+            if (series.exitCode() != 0) {
+                throw new IOException("the series of %s on %s has ended with status %s:%n%s"
+                        .formatted(system.title, checkout.folder(), series.exitCode(), series.end()));
+            }
+            time = time.plus(series.processorTime());
+            // The command line sums up only a series of several runs.
+            valid += VALID.matcher(series.output())
+                    .results()
+                    .map(count -> Integer.parseInt(count.group(1).replace(",", "")))
+                    .reduce(runs.count, (_, later) -> later);
         }
-        // The command line sums up only a series of several runs.
-        int valid = VALID.matcher(series.output())
-                .results()
-                .map(count -> Integer.parseInt(count.group(1).replace(",", "")))
-                .reduce(seeds, (_, later) -> later);
-        return new Measured(series.processorTime().toMillis() / 1000.0, valid);
+        return new Measured(time.toMillis() / 1000.0, valid);
     }
 
-    private FinishedCommand run(Simulated system, Checkout checkout, int runs, int seconds)
+    private FinishedCommand run(Simulated system, Checkout checkout, Runs runs)
             throws IOException, InterruptedException {
         Path work = Files.createTempDirectory(folder, "series");
         List<String> command = system == Simulated.SERVER
-                ? commandLine(checkout, runs, seconds, work)
+                ? commandLine(checkout, runs, work)
                 : List.of(
                         Checkout.tool("java"),
                         "-cp",
                         classPath(checkout),
-                        "-Dordeal.seeds=" + runs,
-                        "-Dordeal.time=" + seconds + "s",
+                        "-Dordeal.first=" + runs.first,
+                        "-Dordeal.seeds=" + runs.count,
+                        "-Dordeal.time=" + runs.seconds + "s",
                         "-Dordeal.store=" + work.resolve("store"),
                         "io.ordeal.junit.speed.MeasuredSeries",
                         "io.ordeal.junit.speed." + system.title + "Series");
         return FinishedCommand.run(command, work);
     }
 
-    private List<String> commandLine(Checkout checkout, int runs, int seconds, Path work) throws IOException {
+    private List<String> commandLine(Checkout checkout, Runs runs, Path work) throws IOException {
         Path storeFile = Files.writeString(work.resolve("server.yaml"), WholeServer.storeFile(own.jars()));
         return List.of(
                 checkout.launcher().toString(),
@@ -120,9 +136,9 @@ public final class SeriesBench implements AutoCloseable {
                 "--cluster=sim",
                 "--workload=register",
                 "--faults=partition,kill",
-                "--seed=1",
-                "--runs=" + runs,
-                "--time-limit=" + seconds + "s");
+                "--seed=" + runs.first,
+                "--runs=" + runs.count,
+                "--time-limit=" + runs.seconds + "s");
     }
 
     private String classPath(Checkout checkout) throws IOException, InterruptedException {
