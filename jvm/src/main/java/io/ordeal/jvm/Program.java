@@ -113,7 +113,7 @@ public record Program(
                 .toArray(String[]::new);
         List<Path> classPath = Artifacts.classPath(jars);
         simulation.start(process, "main", () -> {
-            var loader = new ProgramLoader(classPath);
+            var loader = ProgramLoader.of(classPath);
             Thread.currentThread().setContextClassLoader(loader);
             try {
                 Method main = loader.loadClass(mainClass).getMethod("main", String[].class);

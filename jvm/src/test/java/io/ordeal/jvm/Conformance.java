@@ -109,7 +109,7 @@ final class Conformance {
         var thrown = new AtomicReference<Throwable>();
         simulation.run("test", () -> {
             try {
-                var loader = new ProgramLoader(Artifacts.classPath(List.of()));
+                var loader = ProgramLoader.of(Artifacts.classPath(List.of()));
                 Thread.currentThread().setContextClassLoader(loader);
                 Class<?> own = loader.loadClass(type);
                 perform(own, own.getDeclaredMethod(method));

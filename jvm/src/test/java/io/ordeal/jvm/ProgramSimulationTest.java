@@ -91,14 +91,14 @@ class ProgramSimulationTest {
                 .contains("No thread can go on", "(seed 7)", "Tests.deadlock(");
     }
 
-    /** Other threads that need its class block inside the JVM, and their stacks do not show why. */
+    /** Other threads that need its class wait, and their stacks do not show why. */
     @Test
     void threadThatWaitsInAStaticInitializerIsShownWithItsNode() {
         assertThat(printed("initialize"))
                 .singleElement()
                 .asString()
                 .containsPattern("n1: main .*WaitingProgram.main")
-                .containsPattern("n1: initializer .*Late.<clinit>");
+                .containsPattern("n1: initializer .*Late.\\$clinit");
     }
 
     /** Accepts connections, and answers each with a number. */

@@ -145,7 +145,7 @@ record ConnectedClients(RunningStore store, Workload workload, Runnable afterClo
     /** Returns a loader that stays open as long as connections may need classes. */
     private static ClassLoader loader(List<Path> jars) {
         if (ProgramSimulation.isRunning()) {
-            return new ProgramLoader(jars);
+            return ProgramLoader.of(jars);
         }
         URL[] urls = jars.stream().map(ConnectedClients::url).toArray(URL[]::new);
         return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());

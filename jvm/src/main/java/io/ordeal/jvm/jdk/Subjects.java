@@ -17,6 +17,7 @@ final class Subjects {
         all.add(InterfacePatch::declare);
         all.add(RandomPatch::declare);
         all.add(SocketPatch::declare);
+        all.add(SharedCodePatch::declare);
         all.add(ThreadPatch::declare);
         return all.stream().map(Subjects::declared).toList();
     }

@@ -88,7 +88,7 @@ public final class LeadingMethod {
     /** Returns what the method throws; null if it returns. */
     private @Nullable Throwable invoke(List<Path> classPath) {
         try {
-            var loader = new ProgramLoader(classPath);
+            var loader = ProgramLoader.of(classPath);
             Thread.currentThread().setContextClassLoader(loader);
             Method method = loader.loadClass(type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);

@@ -1,111 +1,136 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.SharedCode;
 import io.ordeal.jvm.jdk.ClassRewriter;
+import io.ordeal.jvm.statics.ProgramCode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.JarURLConnection;
-import java.net.MalformedURLException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the classes of a program for one process: rewritten, and with static fields of their own. */
-public final class ProgramLoader extends URLClassLoader {
+/** Loads the classes of a program, rewritten. All processes with one class path share a loader, unless a process asks for its own. */
+public sealed class ProgramLoader extends URLClassLoader implements SharedCode.Rewriting permits SharedLoader {
+
+    /** The property of a process that is {@code false} if it needs a loader of its own. */
+    static final String SHARE = "ordeal.share";
 
     /** The packages of the simulation itself. Their tests, which have another origin, are programs. */
     private static final Pattern SIMULATION = Pattern.compile("io\\.ordeal\\.jvm\\.[a-z]+\\..*");
 
-    /** The rewritten classes of each class path, since many processes load them. */
-    private static final Map<List<Path>, Map<String, byte[]>> REWRITTEN = new HashMap<>();
+    private static final Map<List<Path>, ClassPath> CLASS_PATHS = new HashMap<>();
+    private static final Map<List<Path>, SharedLoader> SHARED = new HashMap<>();
 
     static {
         registerAsParallelCapable();
+        ClassRewriter rewriter = ClassRewriter.ofPrograms(ProgramLoader.class.getClassLoader());
+        SharedCode.rewriteOthers(bytes -> ProgramCode.ofOneProcess(rewriter.rewrite(bytes)));
     }
 
-    private final ClassRewriter rewriter = ClassRewriter.ofPrograms(this);
-    private final Map<String, byte[]> rewritten;
-    private final Map<String, ProtectionDomain> domains = new HashMap<>();
+    private final ClassPath classPath;
+    private final Map<String, ProtectionDomain> domains = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> defining = new ConcurrentHashMap<>();
 
-    /** @param classPath jars and folders */
-    public ProgramLoader(List<Path> classPath) {
-        super(classPath.stream().map(ProgramLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-        synchronized (REWRITTEN) {
-            rewritten = REWRITTEN.computeIfAbsent(classPath, _ -> new HashMap<>());
-        }
+    ProgramLoader(ClassPath classPath) {
+        super(classPath.entries(), ClassLoader.getPlatformClassLoader());
+        this.classPath = classPath;
     }
 
-    private static URL url(Path entry) {
+    /**
+     * Returns a loader for the process that runs.
+     *
+     * @param entries jars and folders
+     */
+    public static ProgramLoader of(List<Path> entries) {
+        ClassPath classPath = CLASS_PATHS.computeIfAbsent(entries, ClassPath::new);
+        Properties properties = ProgramSimulation.current().running().properties();
+        return "false".equals(properties.getProperty(SHARE))
+                ? new ProgramLoader(classPath)
+                : SHARED.computeIfAbsent(entries, _ -> new SharedLoader(classPath));
+    }
+
+    /** Returns a class of the simulation itself, which exists once; null if the name is not that of one. */
+    static @Nullable Class<?> ofSimulation(String name) {
         try {
-            return entry.toUri().toURL();
-        } catch (MalformedURLException e) {
-            throw new IllegalArgumentException(e);
+            Class<?> own = SIMULATION.matcher(name).matches()
+                    ? Class.forName(name, false, ProgramLoader.class.getClassLoader())
+                    : null;
+            return own != null && own.getProtectionDomain().equals(ProgramLoader.class.getProtectionDomain())
+                    ? own
+                    : null;
+        } catch (ClassNotFoundException _) {
+            return null;
         }
     }
 
-    /** The simulation itself exists once. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (SIMULATION.matcher(name).matches()) {
-            Class<?> own = Class.forName(name, false, ProgramLoader.class.getClassLoader());
-            if (own.getProtectionDomain().equals(ProgramLoader.class.getProtectionDomain())) {
-                return own;
-            }
-        }
-        return super.loadClass(name, resolve);
+        Class<?> own = ofSimulation(name);
+        return own == null ? super.loadClass(name, resolve) : own;
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        String file = name.replace('.', '/') + ".class";
-        URL source = findResource(file);
-        if (source == null) {
+        String internal = name.replace('.', '/');
+        byte[] bytes = rewritten(internal);
+        if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
-        byte[] bytes;
-        synchronized (rewritten) {
-            bytes = rewritten.get(name);
-        }
-        if (bytes == null) {
-            bytes = rewriter.rewrite(read(source));
-            synchronized (rewritten) {
-                rewritten.put(name, bytes);
-            }
-        }
-        return defineClass(name, bytes, 0, bytes.length, domain(source, file));
-    }
-
-    private static byte[] read(URL source) {
-        try (InputStream in = source.openStream()) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Programs ask their classes for the jar that they come from. */
-    private @Nullable ProtectionDomain domain(URL source, String file) {
+        ProtectionDomain domain = prepare(name, classPath.origin(ProgramCode.origin(internal)));
+        defining.put(name, bytes);
         try {
-            URL origin = source.openConnection() instanceof JarURLConnection jar
-                    ? jar.getJarFileURL()
-                    : new URI(source.toString().replace(file, "")).toURL();
-            synchronized (domains) {
-                return domains.computeIfAbsent(
-                        origin.toString(),
-                        _ -> new ProtectionDomain(new CodeSource(origin, (Certificate[]) null), null, this, null));
-            }
-        } catch (IOException | URISyntaxException e) {
+            return defineClass(name, bytes, 0, bytes.length, domain);
+        } finally {
+            defining.remove(name);
+        }
+    }
+
+    /** Returns a class as it has to be defined; null if there is none. It is named as in {@code java/lang/String}. */
+    byte @Nullable [] rewritten(String name) {
+        return classPath.unshared(name);
+    }
+
+    @Override
+    public final boolean defines(byte[] bytes) {
+        return defining.containsValue(bytes);
+    }
+
+    /** Programs ask their classes for the jar that they come from, and their packages for its version. */
+    private @Nullable ProtectionDomain prepare(String name, ClassPath.@Nullable Origin origin) {
+        if (origin == null) {
             return null;
         }
+        String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        if (origin.manifest() != null && getDefinedPackage(packageName) == null) {
+            definePackage(packageName, origin.manifest(), null);
+        }
+        return domains.computeIfAbsent(
+                origin.entry().toString(),
+                _ -> new ProtectionDomain(new CodeSource(origin.entry(), (Certificate[]) null), null, this, null));
     }
+
+    @Override
+    public @Nullable URL findResource(String name) {
+        return classPath.find(name);
+    }
+
+    @Override
+    public Enumeration<URL> findResources(String name) throws IOException {
+        return Collections.enumeration(classPath.findAll(name));
+    }
+
+    /** A program may close its loader, but others still use it. */
+    @Override
+    public void close() {}
 }

@@ -156,6 +156,7 @@ final class Scheduler {
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
         running = slice;
+        slice.process().statics().enter();
         simulation.decided(slice.process(), slice.thread().threadId(), ProgramSimulation.THREAD, slice);
         if (slice.carrier() != null) {
             carrier = slice.carrier();

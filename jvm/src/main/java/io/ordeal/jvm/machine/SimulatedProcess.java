@@ -1,6 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.ProgramThread;
+import io.ordeal.jvm.statics.ProcessStatics;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -48,6 +49,7 @@ public final class SimulatedProcess implements Executor {
     private final SequencedSet<String> deletedOnExit = new LinkedHashSet<>();
     private final BitSet openedPorts = new BitSet();
     private final ProcessClock clock;
+    private final ProcessStatics statics = new ProcessStatics();
 
     /** Threads that could go on if the process were not paused. */
     private final List<Slice> stopped = new ArrayList<>();
@@ -101,6 +103,11 @@ public final class SimulatedProcess implements Executor {
     /** Returns the name of the host. */
     public String host() {
         return host;
+    }
+
+    /** Returns its static fields of the classes of programs. */
+    ProcessStatics statics() {
+        return statics;
     }
 
     /** Returns the clock of its host. */

@@ -2,6 +2,7 @@ package io.ordeal.jvm.machine;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.jvm.hook.SharedCode;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -144,9 +145,9 @@ public final class Watchdog {
                 List.of(thread.getStackTrace()), stack -> process + ": " + ProcessTrace.describe(thread, stack));
     }
 
-    /** A thread that needs the class of this initializer blocks inside the JVM, where no other thread can take its place. */
+    /** Other threads may wait for the class of this initializer, and their stacks do not show why. */
     private static boolean initializes(Thread thread) {
         return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("<clinit>"));
+                .anyMatch(frame -> List.of("<clinit>", SharedCode.INITIALIZER).contains(frame.getMethodName()));
     }
 }

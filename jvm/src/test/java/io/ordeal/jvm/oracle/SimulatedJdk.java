@@ -72,7 +72,7 @@ final class SimulatedJdk implements AutoCloseable {
     public static void main(String[] arguments) throws IOException {
         var out = new PrintStream(System.out, false, UTF_8);
         var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-        var loader = new ProgramLoader(Artifacts.classPath(List.of()));
+        var loader = ProgramLoader.of(Artifacts.classPath(List.of()));
         for (String folder = in.readLine(); folder != null; folder = in.readLine()) {
             var trace = new CopyOnWriteArrayList<String>();
             try {

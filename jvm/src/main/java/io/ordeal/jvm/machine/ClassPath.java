@@ -1,0 +1,120 @@
+package io.ordeal.jvm.machine;
+
+import io.ordeal.jvm.jdk.ClassRewriter;
+import io.ordeal.jvm.statics.ProgramCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
+
+/** The jars and folders of a program. They are searched and their classes are rewritten once in a JVM, for all processes. */
+final class ClassPath {
+
+    private static final String CLASS = ".class";
+
+    private final URL[] entries;
+
+    /** Only finds files. It defines no class. */
+    private final URLClassLoader finder;
+
+    private final ClassRewriter rewriter;
+    private final ProgramCode code;
+    private final Map<String, Optional<URL>> first = new ConcurrentHashMap<>();
+    private final Map<String, List<URL>> all = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> unshared = new ConcurrentHashMap<>();
+
+    ClassPath(List<Path> entries) {
+        this.entries = entries.stream().map(ClassPath::url).toArray(URL[]::new);
+        this.finder = new URLClassLoader(this.entries, ClassLoader.getPlatformClassLoader());
+        this.rewriter = ClassRewriter.ofPrograms(finder);
+        this.code = new ProgramCode(this::original, rewriter::rewrite);
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    URL[] entries() {
+        return entries.clone();
+    }
+
+    /** Returns its classes as processes share them. */
+    ProgramCode code() {
+        return code;
+    }
+
+    @Nullable
+    URL find(String file) {
+        return first.computeIfAbsent(file, _ -> Optional.ofNullable(finder.findResource(file)))
+                .orElse(null);
+    }
+
+    List<URL> findAll(String file) throws IOException {
+        List<URL> found = all.get(file);
+        if (found == null) {
+            found = Collections.list(finder.findResources(file));
+            all.put(file, found);
+        }
+        return found;
+    }
+
+    /** Returns a class for a loader of one process; null if there is none. It is named as in {@code java/lang/String}. */
+    byte @Nullable [] unshared(String name) {
+        return unshared.computeIfAbsent(name, _ -> {
+            byte[] original = original(name);
+            return original == null ? null : rewriter.rewrite(original);
+        });
+    }
+
+    private byte @Nullable [] original(String name) {
+        URL source = ProgramLoader.ofSimulation(name.replace('/', '.')) == null ? find(name + CLASS) : null;
+        if (source == null) {
+            return null;
+        }
+        try (InputStream in = source.openStream()) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Where a class comes from.
+     *
+     * @param manifest null for a folder, or a jar without one
+     */
+    record Origin(URL entry, @Nullable Manifest manifest) {}
+
+    /** Returns the jar or folder of a class; null if there is none. */
+    @Nullable
+    Origin origin(String name) {
+        URL source = find(name + CLASS);
+        try {
+            if (source == null) {
+                return null;
+            }
+            return source.openConnection() instanceof JarURLConnection jar
+                    ? new Origin(jar.getJarFileURL(), jar.getJarFile().getManifest())
+                    : new Origin(new URI(source.toString().replace(name + CLASS, "")).toURL(), null);
+        } catch (IOException | URISyntaxException _) {
+            return null;
+        }
+    }
+}
