@@ -14,11 +14,15 @@ import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.FileChannel;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -142,6 +146,25 @@ class ChannelConformanceTest {
                 }
                 Thread.sleep(20);
                 assertThat(client.write(ByteBuffer.allocate(10))).isEqualTo(10);
+            }
+        }
+
+        void fileIsTransferredToAChannel() throws Exception {
+            var content = new byte[100_000];
+            new Random(1).nextBytes(content);
+            Path path = Files.write(Files.createTempFile("transfer", ""), content);
+            try (var listener = ServerSocketChannel.open()
+                            .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                    var client = SocketChannel.open(listener.getLocalAddress());
+                    var server = listener.accept();
+                    var file = FileChannel.open(path)) {
+                assertThat(file.transferTo(0, 10, client)).isEqualTo(10);
+                assertThat(file.transferTo(10, content.length, client)).isEqualTo(content.length - 10);
+
+                assertThat(server.socket().getInputStream().readNBytes(content.length))
+                        .isEqualTo(content);
+            } finally {
+                Files.delete(path);
             }
         }
 

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -237,6 +238,36 @@ class SocketConformanceTest {
                             .flatMap(NetworkInterface::inetAddresses)
                             .toList())
                     .contains(InetAddress.getLoopbackAddress());
+        }
+
+        void urgentByteIsInTheStreamOnlyIfAskedFor() throws Exception {
+            for (boolean inline : new boolean[] {false, true}) {
+                try (Pair pair = Pair.open()) {
+                    pair.server.setOOBInline(inline);
+                    pair.client.getOutputStream().write(1);
+                    pair.client.sendUrgentData(2);
+                    pair.client.getOutputStream().write(3);
+                    pair.client.shutdownOutput();
+
+                    assertThat(pair.server.getInputStream().readAllBytes())
+                            .isEqualTo(inline ? new byte[] {1, 2, 3} : new byte[] {1, 3});
+                }
+            }
+        }
+
+        void listenersShareAPortIfBothAskForIt() throws Exception {
+            try (var first = new ServerSocket();
+                    var second = new ServerSocket()) {
+                first.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+                first.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                assertThatThrownBy(() -> second.bind(first.getLocalSocketAddress()))
+                        .isInstanceOf(BindException.class);
+
+                second.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+                second.bind(first.getLocalSocketAddress());
+
+                assertThat(second.getLocalPort()).isEqualTo(first.getLocalPort());
+            }
         }
 
         void optionsAreRemembered() throws Exception {

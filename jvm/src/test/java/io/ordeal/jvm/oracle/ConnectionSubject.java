@@ -115,7 +115,7 @@ final class ConnectionSubject implements Subject {
                 end.close(),
                 Blocked.interrupt(actor, channels || actor == virtual, drain));
         // Only the call of a platform thread writes all bytes, and only if nothing ends it early.
-        boolean oneCall = release == drain && actor == platform;
+        boolean oneCall = release.equals(drain) && actor == platform;
         Step write = channels && dice.flip()
                 ? Step.doing(end.name() + ".write(1 MB)", () -> {
                     ByteBuffer buffer = ByteBuffer.wrap(bytes);
