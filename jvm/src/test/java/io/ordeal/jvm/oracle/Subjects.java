@@ -15,6 +15,10 @@ final class Subjects {
 
     static {
         // The network
+        ALL.put("channels", scene -> new ConnectionSubject(scene, true));
+        ALL.put("listeners", ListenerSubject::new);
+        ALL.put("selectors", SelectorSubject::new);
+        ALL.put("sockets", scene -> new ConnectionSubject(scene, false));
 
         // Threads
         ALL.put("threads", ThreadSubject::new);
