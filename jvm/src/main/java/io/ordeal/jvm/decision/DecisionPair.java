@@ -32,7 +32,7 @@ record DecisionPair(@Nullable Decision one, @Nullable Decision other) {
                     : one.actor() + (first.equals(second) ? " goes on at another time." : " has another thread ID.");
         }
         if (!one.actor().equals(other.actor())) {
-            return "another thread acts.";
+            return "another thread or process acts.";
         }
         if (one.activity() instanceof Stops first
                 && other.activity() instanceof Stops second

@@ -54,6 +54,10 @@ public record Difference(Recording one, Recording other, List<Integer> indexes, 
             lines.addAll(pair.lines());
         }
         machineFiles().ifPresent(lines::add);
+        if (one.lackedMemory() || other.lackedMemory()) {
+            lines.add(
+                    "A run was short of memory, so the garbage collector decided when to clear weak and soft references.");
+        }
         return String.join("\n", lines);
     }
 

@@ -11,11 +11,13 @@ import java.util.SortedMap;
  * @param machineFiles files of the machine that were opened, such as {@code /dev/urandom}, with the index of the next decision
  * @param firstInJvm whether its JVM had not simulated anything before
  * @param failed whether the test has thrown something
+ * @param lackedMemory whether the collector has cleared references, since the heap was about to run out
  */
 public record Recording(
         long[] marks,
         SortedMap<Integer, Decision> details,
         SortedMap<String, Integer> machineFiles,
         boolean firstInJvm,
-        boolean failed)
+        boolean failed,
+        boolean lackedMemory)
         implements Serializable {}

@@ -12,10 +12,15 @@ final class Subjects {
     /** Returns the patches in the order in which they are applied. A later one sees the code that an earlier one wrote. */
     static List<Patch> patches() {
         var all = new ArrayList<Consumer<Patch>>();
+        all.add(AddressCachePatch::declare);
         all.add(CleanerPatch::declare);
         all.add(Subjects::files);
+        all.add(FolderPatch::declare);
         all.add(InterfacePatch::declare);
         all.add(RandomPatch::declare);
+        all.add(EntropyPatch::declare);
+        all.add(ReferencePatch::declare);
+        all.add(ReflectionPatch::declare);
         all.add(SocketPatch::declare);
         all.add(SharedCodePatch::declare);
         all.add(ThreadPatch::declare);

@@ -3,7 +3,6 @@ package io.ordeal.jvm.machine;
 import io.ordeal.jvm.decision.Activity;
 import io.ordeal.jvm.decision.Comparison;
 import io.ordeal.jvm.decision.Decision;
-import io.ordeal.jvm.decision.Difference;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
 import io.ordeal.jvm.disk.FileDescription;
@@ -53,7 +52,7 @@ public final class Decisions {
     private long bytes;
     private long timeout;
     private boolean failed;
-    private @Nullable Recording earlier;
+    private boolean lackedMemory;
 
     /** The details of a decision. They become text only if runs are compared. */
     private record Note(
@@ -72,9 +71,11 @@ public final class Decisions {
         }
     }
 
-    /** @param earlier the decisions of another run with the same seed; null if there was none */
-    Decisions(@Nullable Decisions earlier) {
-        this.earlier = earlier == null ? null : earlier.recording();
+    Decisions(@Nullable Decisions unused) {
+        this();
+    }
+
+    Decisions() {
         noteSimulation();
     }
 
@@ -154,6 +155,11 @@ public final class Decisions {
         }
     }
 
+    /** The collector has cleared references, since the heap was about to run out. */
+    void lackedMemory() {
+        lackedMemory = true;
+    }
+
     /** The simulation has ended. */
     void ended(long now, boolean withFailure) {
         failed = withFailure;
@@ -185,15 +191,8 @@ public final class Decisions {
     public Recording recording() {
         var details = new TreeMap<Integer, Decision>();
         notes.forEach(note -> details.put(note.index(), note.decision()));
-        return new Recording(Arrays.copyOf(marks, count), details, new TreeMap<>(machineFiles), firstInJvm, failed);
-    }
-
-    /** Returns how this run differs from the earlier one; empty if it takes the same course. */
-    public Optional<String> difference() {
-        return Optional.ofNullable(earlier)
-                .flatMap(first -> Difference.of(first, recording()))
-                .filter(Difference::changesCourse)
-                .map(found -> found.text().replaceFirst("The first difference is ", ""));
+        return new Recording(
+                Arrays.copyOf(marks, count), details, new TreeMap<>(machineFiles), firstInJvm, failed, lackedMemory);
     }
 
     /** Returns a number that two runs share only if they take the same course. */

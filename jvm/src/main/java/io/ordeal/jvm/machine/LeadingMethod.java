@@ -48,29 +48,16 @@ public final class LeadingMethod {
      * again.
      *
      * @param folders is asked before each start for a new folder, which gets the disks and logs of the hosts
-     * @param earlier the decisions of a run with the same seed, to compare with; null if there is none
      * @param traced the host to trace
+     * @param watch the decisions for which stacks are recorded
      * @throws Watchdog.Stuck if the method will never return
      */
-    public Result simulate(long seed, Supplier<Path> folders, @Nullable Decisions earlier, Optional<String> traced)
-            throws IOException, InterruptedException {
-        return simulate(
-                seed, folders, earlier == null ? Watch.NOTHING : Watch.against(earlier.recording()), traced, earlier);
-    }
-
-    /** Runs the method in a simulation, and records stacks for the decisions that are watched. */
     public Result simulate(long seed, Supplier<Path> folders, Optional<String> traced, Watch watch)
-            throws IOException, InterruptedException {
-        return simulate(seed, folders, watch, traced, null);
-    }
-
-    private Result simulate(
-            long seed, Supplier<Path> folders, Watch watch, Optional<String> traced, @Nullable Decisions earlier)
             throws IOException, InterruptedException {
         List<Path> classPath = Artifacts.classPath(List.of());
         while (true) {
             Path files = folders.get();
-            var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"), earlier);
+            var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"), null);
             simulation.decisions().watch(watch);
             Optional<ProcessTrace> trace = traced.map(ProcessTrace::new);
             trace.ifPresent(simulation.decisions()::trace);

@@ -62,10 +62,13 @@ public final class Watchdog {
 
     /** Ends a JVM that has simulated programs. Its shutdown hooks get little time, since they may wait for a lock that a killed thread holds. */
     public static void exitJvm() {
-        Thread.ofPlatform().daemon().start(() -> {
+        // In the patched JDK, builders make threads of programs.
+        var halting = new Thread(() -> {
             LockSupport.parkNanos(EXIT.toNanos());
             Runtime.getRuntime().halt(0);
         });
+        halting.setDaemon(true);
+        halting.start();
         System.exit(0);
     }
 

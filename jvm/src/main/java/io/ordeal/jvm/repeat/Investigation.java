@@ -67,7 +67,7 @@ public final class Investigation {
     }
 
     private void simulate(List<Long> order) throws IOException {
-        try (WorkerJvm jvm = WorkerJvm.take()) {
+        try (WorkerJvm jvm = WorkerJvm.start()) {
             for (long next : order) {
                 if (next == seed) {
                     add(run.perform(jvm, seed, new Watch(recordings.getLast().marks(), watched)));

@@ -92,7 +92,7 @@ public final class RepeatCheck {
     /** The JVM that reaches a seed second watches for differences from the first. */
     private boolean simulate(List<Long> order, Map<Long, CompletableFuture<Performed>> firstRuns)
             throws IOException, InterruptedException, ExecutionException {
-        try (WorkerJvm jvm = WorkerJvm.take()) {
+        try (WorkerJvm jvm = WorkerJvm.start()) {
             for (int place = 0; place < order.size(); place++) {
                 long seed = order.get(place);
                 List<Long> before = order.subList(0, place);
