@@ -50,6 +50,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <bytebuddy.version>1.18.17-jdk5</bytebuddy.version>
+    <mima.version>2.4.48</mima.version>
     <palantir.version>2.103.0</palantir.version>
     <!-- Tests that want longer runs read this: mvn verify -Dordeal.scale=10 -->
     <ordeal.scale>1</ordeal.scale>

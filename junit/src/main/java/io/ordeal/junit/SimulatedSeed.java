@@ -3,13 +3,16 @@ package io.ordeal.junit;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.UserTest;
+import io.ordeal.harness.report.TestBuild;
 import io.ordeal.harness.run.CrashPointCoverage;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.LeadingMethod.Result;
 import io.ordeal.jvm.machine.Watchdog;
+import io.ordeal.jvm.maven.MavenBuild;
 import io.ordeal.jvm.worker.WorkerJvm;
 import io.ordeal.jvm.worker.WorkerTask;
 import io.ordeal.nemesis.schedule.Schedule;
@@ -42,6 +45,7 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
     private final String folder;
     private final String store;
     private final boolean keepsAll;
+    private final MavenBuild build;
 
     private int attempts;
 
@@ -58,6 +62,8 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
         this.folder = folder.toString();
         this.store = store.toString();
         this.keepsAll = keepsAll;
+        this.build =
+                MavenBuild.of(new TestBuild(test).output().map(Path::getParent).orElse(Path.of("")));
     }
 
     /**
@@ -158,6 +164,7 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
 
     /** Performs the test. It leaves the schedule of its faults in the result. */
     private Result simulate(Watch watch) throws IOException, InterruptedException {
+        Artifacts.useBuild(build);
         System.setProperty("ordeal.seed", Long.toString(seed));
         return new LeadingMethod(TestLifecycle.class, "perform", type, method, arguments)
                 .simulate(seed, this::startAttempt, Optional.empty(), watch);

@@ -15,6 +15,7 @@ import io.ordeal.histories.format.Truncation;
 import io.ordeal.histories.op.Event.Disturbance;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.maven.MavenBuild;
 import io.ordeal.jvm.repeat.Investigation;
 import io.ordeal.jvm.worker.WorkerJvm;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class ProgramRun implements ForkedRun {
         RunFolder folder = newFolder(worker);
         String node = traced.map(wanted -> wanted.node().value()).orElse(null);
         Optional<Outcome> outcome =
-                simulate(worker, new SimulatedPlan(folder.path().toString(), node, Watch.NOTHING));
+                simulate(worker, new SimulatedPlan(folder.path().toString(), build(), node, Watch.NOTHING));
         boolean complete = outcome.isPresent();
         if (Files.exists(folder.nodes())) {
             RunFolder.remove(nodes);
@@ -100,7 +101,7 @@ final class ProgramRun implements ForkedRun {
     /** @param seed that of the plan */
     private Recording record(WorkerJvm jvm, long seed, Watch watch) throws IOException {
         try {
-            var _ = simulate(jvm, new SimulatedPlan(newFolder(jvm).path().toString(), null, watch))
+            var _ = simulate(jvm, new SimulatedPlan(newFolder(jvm).path().toString(), build(), null, watch))
                     .orElseThrow(() -> new InterruptedIOException("it was interrupted"));
         } catch (ClusterException e) {
             throw new IOException(e.getMessage(), e);
@@ -118,6 +119,10 @@ final class ProgramRun implements ForkedRun {
                 "this run does not repeat from its seed, since the simulation does not control all that the programs do. "
                         + why;
         return Optional.of(new Finding("repetition", Verdict.UNKNOWN, summary, Optional.empty(), false));
+    }
+
+    private MavenBuild build() {
+        return MavenBuild.of(StoreText.folder(plan.system()));
     }
 
     private RunFolder newFolder(WorkerJvm jvm) throws IOException {

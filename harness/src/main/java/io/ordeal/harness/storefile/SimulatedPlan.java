@@ -6,9 +6,11 @@ import io.ordeal.harness.runner.RecordedRun;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.Decisions;
 import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.maven.MavenBuild;
 import io.ordeal.jvm.worker.WorkerJvm;
 import io.ordeal.jvm.worker.WorkerTask;
 import java.io.IOException;
@@ -24,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The plan in a folder, which a {@link WorkerJvm} simulates. It leaves the history in that folder.
  *
+ * @param build of the project in which the store file lies
  * @param traced the node whose trace is wanted; null for none
  * @param watch the decisions for which it records stacks
  */
-record SimulatedPlan(String folder, @Nullable String traced, Watch watch) implements WorkerTask<SimulatedPlan.Outcome> {
+record SimulatedPlan(
+        String folder, MavenBuild build, @Nullable String traced, Watch watch)
+        implements WorkerTask<SimulatedPlan.Outcome> {
 
     /** The decisions of the last run in this JVM. */
     private static @Nullable Decisions last;
@@ -50,6 +55,7 @@ record SimulatedPlan(String folder, @Nullable String traced, Watch watch) implem
     @Override
     public Outcome perform() throws IOException, InterruptedException {
         long seed = new RunFolder(Path.of(folder)).readPlan().seed();
+        Artifacts.useBuild(build);
         var attempts = new AtomicInteger();
         LeadingMethod.Result result = new LeadingMethod(SimulatedPlan.class, "lead", folder)
                 .simulate(

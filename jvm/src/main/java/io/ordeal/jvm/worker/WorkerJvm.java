@@ -1,5 +1,6 @@
 package io.ordeal.jvm.worker;
 
+import io.ordeal.jvm.host.TemporaryFolders;
 import io.ordeal.jvm.jdk.PatchedJdk;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.worker;
 
+import io.ordeal.jvm.host.TemporaryFolders;
 import io.ordeal.jvm.machine.Watchdog;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;

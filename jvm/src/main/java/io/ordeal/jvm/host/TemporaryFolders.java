@@ -1,4 +1,4 @@
-package io.ordeal.jvm.worker;
+package io.ordeal.jvm.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/** Creates and removes the folders of workers. */
-final class TemporaryFolders {
+/** Creates and removes temporary folders. */
+public final class TemporaryFolders {
 
     /** A simulation may still be writing to the folder. */
     private static final int TRIES = 5;
@@ -21,7 +21,7 @@ final class TemporaryFolders {
     private TemporaryFolders() {}
 
     /** Creates a folder that only this user can open. All names have the same length, so that it cannot change a run. */
-    static Path create(Path parent) throws IOException {
+    public static Path create(Path parent) throws IOException {
         while (true) {
             String name = "ordeal-"
                     + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
@@ -41,7 +41,7 @@ final class TemporaryFolders {
     }
 
     /** Removes a folder as far as possible. */
-    static void remove(Path folder) {
+    public static void remove(Path folder) {
         for (int tries = 0; tries < TRIES && Files.exists(folder, LinkOption.NOFOLLOW_LINKS); tries++) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.sorted(Comparator.reverseOrder())

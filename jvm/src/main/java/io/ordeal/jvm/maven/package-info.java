@@ -1,0 +1,5 @@
+/** Finds published jars as the user's Maven project would, and remembers their class paths. */
+@NullMarked
+package io.ordeal.jvm.maven;
+
+import org.jspecify.annotations.NullMarked;
