@@ -39,7 +39,7 @@ final class ClassPath {
     ClassPath(List<Path> entries) {
         this.entries = entries.stream().map(ClassPath::url).toArray(URL[]::new);
         this.finder = new URLClassLoader(this.entries, ClassLoader.getPlatformClassLoader());
-        this.rewriter = ClassRewriter.ofPrograms(finder);
+        this.rewriter = ClassRewriter.ofPrograms();
         this.code = new ProgramCode(this::original, rewriter::rewrite);
     }
 

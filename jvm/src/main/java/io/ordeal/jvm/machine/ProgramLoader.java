@@ -34,7 +34,7 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
 
     static {
         registerAsParallelCapable();
-        ClassRewriter rewriter = ClassRewriter.ofPrograms(ProgramLoader.class.getClassLoader());
+        ClassRewriter rewriter = ClassRewriter.ofPrograms();
         SharedCode.rewriteOthers(bytes -> ProgramCode.ofOneProcess(rewriter.rewrite(bytes)));
     }
 
