@@ -6,7 +6,6 @@ import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.stores.DebianImage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -49,7 +48,7 @@ class NativeStoresControl {
                             .withExposedPorts(StoreServer.PORT))) {
                 Place place = Place.of(node);
                 place.assertAll(PERIOD);
-                place.assertBroken(Trial.ofFastSyncs(List.of(Way.LATE_GROUP_COMMIT), PERIOD));
+                place.assertLateCommitIsFound(PERIOD);
                 place.assertStrictNames(PERIOD);
             }
         }

@@ -74,8 +74,20 @@ interface Place {
 
     /** Requires that each store loses an element in one of {@link #RUNS} runs, which is INVALID then. */
     default void assertBroken(Trial trial) throws IOException {
+        assertBroken(trial, RUNS);
+    }
+
+    /**
+     * Requires that a late group commit is found on a disk at its full speed. The kill has to come just after an answer, and in real time only about half of all
+     * runs have such a kill. So twenty runs miss it once in a million times.
+     */
+    default void assertLateCommitIsFound(Duration period) throws IOException {
+        assertBroken(Trial.ofFastSyncs(List.of(Way.LATE_GROUP_COMMIT), period), 20);
+    }
+
+    private void assertBroken(Trial trial, int runs) throws IOException {
         var left = new ArrayList<>(trial.ways());
-        for (int seed = 0; seed < RUNS && !left.isEmpty(); seed++) {
+        for (int seed = 0; seed < runs && !left.isEmpty(); seed++) {
             Trial rest = trial.with(List.copyOf(left));
             var run = new RunFolder(run(rest, seed));
             if (left.removeAll(losing(byWay(rest, run.readHistory())))) {

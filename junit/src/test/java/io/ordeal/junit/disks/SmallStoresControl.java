@@ -10,7 +10,6 @@ import io.ordeal.junit.disks.Way.Flaw;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,7 +74,7 @@ class SmallStoresControl {
     void fromJUnitInContainers() throws IOException {
         Place place = Place.of(NODE);
         place.assertAll(PERIOD);
-        place.assertBroken(Trial.ofFastSyncs(List.of(Way.LATE_GROUP_COMMIT), PERIOD));
+        place.assertLateCommitIsFound(PERIOD);
         place.assertBroken(Trial.ofSlowSyncs(Flaw.STRICT_NAME.ways(), PERIOD).withStrictNames());
     }
 
