@@ -7,6 +7,7 @@ import io.ordeal.harness.verdict.CrashPointFinding;
 import io.ordeal.harness.verdict.DamageFinding;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.KillFinding;
+import io.ordeal.harness.verdict.RefusalFinding;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.txn.TransactionEvidence;
@@ -95,7 +96,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
         if (!actual.isPrinted.getAndSet(true)) {
             TestPlan plan = actual.completed.plan();
             List<String> notes = results().notes();
-            System.err.println("%s: %s, %s under %s, seed %s: %s%s\n  report: %s"
+            System.err.println("%s: %s, %s under %s, seed %s: %s%s%s\n  report: %s"
                     .formatted(
                             plan.system(),
                             actual.verdict(),
@@ -106,6 +107,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
                                     .flatMap(checker -> valid(checker).stream())
                                     .collect(Collectors.joining("; ")),
                             notes.isEmpty() ? "" : "\n  but " + String.join("; ", notes),
+                            refusals(),
                             report()));
         }
         return this;
@@ -140,9 +142,18 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
                 valid(KillFinding.NAME).map(text -> "\n  power:  " + text).orElse("");
         String damage =
                 valid(DamageFinding.NAME).map(text -> "\n  damage: " + text).orElse("");
-        var failure = new AssertionError(why + ended + cause + power + damage + again + "\n  report: " + report());
+        var failure = new AssertionError(
+                why + ended + refusals() + cause + power + damage + again + "\n  report: " + report());
         thrown.ifPresent(failure::initCause);
         return failure;
+    }
+
+    /** Returns a line for each thing that simulated programs were refused. */
+    private String refusals() {
+        return results().findings().stream()
+                .filter(finding -> finding.checker().equals(RefusalFinding.NAME))
+                .map(finding -> "\n  refused: " + finding.summary())
+                .collect(Collectors.joining());
     }
 
     private RunResults results() {

@@ -69,9 +69,17 @@ final class ProgramCluster implements Cluster {
 
     @Override
     public Optional<NodeMonitor> monitor() {
-        return Optional.of((node, seen) -> {
-            Optional<NodeMonitor.EndedProcess> ended = nodes.ended(node);
-            timeline.execute(() -> seen.accept(ended));
+        return Optional.of(new NodeMonitor() {
+            @Override
+            public void inspect(NodeName node, Consumer<Optional<EndedProcess>> seen) {
+                Optional<EndedProcess> ended = nodes.ended(node);
+                timeline.execute(() -> seen.accept(ended));
+            }
+
+            @Override
+            public List<String> refusals() {
+                return nodes.simulation().boundary().refusals().sentences();
+            }
         });
     }
 

@@ -138,16 +138,18 @@ final class ProgramFaults {
         if (process.isOver()) {
             return new NodeEffect(node, false, "was down already");
         }
-        simulation.exit(process, TERMINATED);
+        if (!simulation.boundary().terminate(process)) {
+            simulation.exit(process, TERMINATED);
+        }
         return new NodeEffect(node, true, "ends");
     }
 
-    /** A process that is still in its shutdown hooks is killed first, or its node would stay down. */
+    /** A process that is still in its shutdown hooks or has survived SIGTERM is killed first, or its node would stay down. */
     private NodeEffect start(NodeName node) {
-        ended.remove(node);
+        boolean shouldBeDown = ended.remove(node);
         SimulatedProcess process = nodes.process(node);
         if (!process.isOver()) {
-            if (!process.isExiting()) {
+            if (!process.isExiting() && !shouldBeDown) {
                 return new NodeEffect(node, false, "was running already");
             }
             simulation.kill(process);

@@ -62,8 +62,11 @@ public final class TestRun {
      */
     public static final String LAG = "lag";
 
+    /** The {@code f} of an entry at the end of a run that says what a simulated program has tried and was refused. */
+    public static final String REFUSED = "refused";
+
     /** The {@code f} of all entries of the nemesis that are no faults. */
-    public static final List<String> NOTES = List.of(PHASE, LAG, EndedNode.F, ExitedNode.F, PressureSample.F);
+    public static final List<String> NOTES = List.of(PHASE, LAG, REFUSED, EndedNode.F, ExitedNode.F, PressureSample.F);
 
     private static final int MAX_FAULT_RETRIES = 3;
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -179,6 +182,8 @@ public final class TestRun {
             cutShort(earlyEnd.get().orElse(INTERRUPTED));
         }
         cluster.timeline().runUntil(() -> finished);
+        cluster.monitor()
+                .ifPresent(monitor -> monitor.refusals().forEach(text -> recorder.recordNemesis(REFUSED, text)));
         interpreter.disconnect();
     }
 

@@ -10,6 +10,7 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
+import io.ordeal.nemesis.cluster.NodeMonitor;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.NodeEffect;
@@ -129,8 +130,14 @@ final class RestartFinding {
             case IMPOSSIBLE -> note(once + ", and so did its container, which cannot be started again");
             case ENDED ->
                 doubt().map(why -> note(atEachStart() + "; " + why))
-                        .orElseGet(() -> new Finding(NAME, Verdict.INVALID, atEachStart() + details()));
+                        .orElseGet(() -> new Finding(
+                                NAME, wasRefused() ? Verdict.UNKNOWN : Verdict.INVALID, atEachStart() + details()));
         };
+    }
+
+    /** Whether the node may have ended because it needs something that a simulation refuses. */
+    private boolean wasRefused() {
+        return ended.errors().stream().anyMatch(line -> line.contains(NodeMonitor.NOT_SIMULATED));
     }
 
     private Finding note(String what) {

@@ -93,6 +93,7 @@ public final class RunAnalysis {
         (phases.failedFast() ? damage.findingSoFar() : damage.finding()).ifPresent(findings::add);
         CrashPointFinding.addTo(findings, plan, history);
         KillFinding.of(plan, history).ifPresent(findings::add);
+        findings.addAll(RefusalFinding.findings(history));
         boolean hasServed = stats.getLast().ok() > 0;
         findings.addAll(service(plan, history, phases, recovery, overload, damage, hasServed));
         MemberFinding.adjust(findings, history);

@@ -17,6 +17,7 @@ final class Subjects {
         all.add(Subjects::files);
         all.add(FolderPatch::declare);
         all.add(InterfacePatch::declare);
+        all.add(OutsidePatch::declare);
         all.add(RandomPatch::declare);
         all.add(EntropyPatch::declare);
         all.add(ReferencePatch::declare);

@@ -20,6 +20,10 @@ public final class NativeCode {
     /** Functions of the C library that make data durable. */
     private static final List<String> SYNCS = List.of("fsync", "fdatasync", "msync", "syncfs");
 
+    /** Functions of the C library that reach the network, or start threads or processes. */
+    private static final List<String> LEAVING = List.of(
+            "socket", "socketpair", "pthread_create", "fork", "vfork", "execve", "posix_spawn", "popen", "system");
+
     /** Symbols of JNA and JNR, which call any function. */
     private static final List<String> BRIDGES = List.of("Java_com_sun_jna_", "Java_com_kenai_jffi_");
 
@@ -32,15 +36,31 @@ public final class NativeCode {
      */
     public static void loading(String library) {
         if (PAST_SIMULATION.matcher(library).find()) {
-            throw new UnsatisfiedLinkError("native code cannot be simulated: " + library);
+            throw new UnsatisfiedLinkError(refuse(name(library)));
         }
         file(library)
                 .filter(NativeCode::canSync)
                 .ifPresent(file -> cannotSee("the native library " + file.getFileName()));
     }
 
-    /** A program looks up a native function. */
+    /** Programs unpack their libraries to temporary files, whose names differ only in digits. */
+    private static String name(String library) {
+        return library.substring(library.lastIndexOf(File.separatorChar) + 1).replaceAll("[0-9]{6,}", "");
+    }
+
+    private static String refuse(String name) {
+        return ProgramSimulation.current().boundary().refuse("native code", name);
+    }
+
+    /**
+     * A program looks up a native function.
+     *
+     * @throws UnsatisfiedLinkError if the function would go past the simulation
+     */
     public static void lookingUp(String function) {
+        if (function != null && LEAVING.contains(function)) {
+            throw new UnsatisfiedLinkError(refuse(function));
+        }
         if (function != null && (SYNCS.contains(function) || function.equals("sync"))) {
             cannotSee("the native function " + function);
         }

@@ -1,0 +1,27 @@
+package io.ordeal.harness.verdict;
+
+import io.ordeal.harness.run.TestRun;
+import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.History;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Names what simulated programs have tried and were refused. It does not decide the verdict: many programs do without what they probe for. */
+public final class RefusalFinding {
+
+    public static final String NAME = "refused";
+
+    private RefusalFinding() {}
+
+    /** Returns a finding for each refusal in a history. */
+    static List<Finding> findings(History history) {
+        return history.events().stream()
+                .flatMap(event ->
+                        event instanceof Event.Disturbance entry && entry.f().equals(TestRun.REFUSED)
+                                ? Stream.of(new Finding(
+                                        NAME, Verdict.VALID, String.valueOf(entry.value()), Optional.empty(), false))
+                                : Stream.empty())
+                .toList();
+    }
+}
