@@ -202,7 +202,8 @@ final class ProgramFaults {
                 Optional.of(new Impaired(0, percent, by.toNanos(), 0));
             case Impairment.Delay(Duration mean, Duration jitter) ->
                 Optional.of(new Impaired(0, 100, mean.toNanos(), jitter.toNanos()));
-            case Impairment.Duplication _, Impairment.Bandwidth _ -> Optional.empty();
+            case Impairment.Duplication(int percent) -> Optional.of(new Impaired(0, 0, 0, 0, percent));
+            case Impairment.Bandwidth _ -> Optional.empty();
         };
         how.ifPresent(known -> simulation.network().impair(node.value(), known));
         return new NodeEffect(node, how.isPresent(), impairment.text());

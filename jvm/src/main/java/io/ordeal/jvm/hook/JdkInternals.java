@@ -5,8 +5,6 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.channels.FileLock;
 import java.util.Timer;
 import java.util.concurrent.ForkJoinPool;
@@ -26,8 +24,6 @@ public final class JdkInternals {
     private static final VarHandle COMMON_POOLS;
     private static final AtomicInteger POOLS;
     private static final AtomicInteger TIMERS;
-    private static final MethodHandle INTERFACE;
-    private static final VarHandle CHILDREN;
     private static final MethodHandle UNBLOCK;
     private static final MethodHandle TAKE_LIST;
     private static final MethodHandle CARRIER;
@@ -50,11 +46,6 @@ public final class JdkInternals {
                     .findStaticVarHandle(ForkJoinPool.class, "poolIds", int.class);
             POOLS = counter(Class.forName("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
             TIMERS = counter(Timer.class, "nextSerialNumber");
-            MethodHandles.Lookup inInterface = MethodHandles.privateLookupIn(NetworkInterface.class, here);
-            INTERFACE = inInterface.findConstructor(
-                    NetworkInterface.class,
-                    MethodType.methodType(void.class, String.class, int.class, InetAddress[].class));
-            CHILDREN = inInterface.findVarHandle(NetworkInterface.class, "childs", NetworkInterface[].class);
             UNBLOCK = inThread.findVirtual(type, "unblock", MethodType.methodType(void.class))
                     .asType(MethodType.methodType(void.class, Thread.class));
             TAKE_LIST = inThread.findStatic(type, "takeVirtualThreadListToUnblock", MethodType.methodType(type))
@@ -83,16 +74,6 @@ public final class JdkInternals {
     }
 
     private JdkInternals() {}
-
-    static NetworkInterface networkInterface(String name, int index, InetAddress address) {
-        try {
-            var made = (NetworkInterface) INTERFACE.invokeExact(name, index, new InetAddress[] {address});
-            CHILDREN.set(made, new NetworkInterface[0]);
-            return made;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     private static AtomicInteger counter(Class<?> type, String name) throws ReflectiveOperationException {
         return (AtomicInteger) MethodHandles.privateLookupIn(type, MethodHandles.lookup())

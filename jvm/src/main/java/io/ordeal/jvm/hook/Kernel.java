@@ -1,6 +1,8 @@
 package io.ordeal.jvm.hook;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Opens simulated descriptors for the process that runs, and finds them by their numbers. */
@@ -19,6 +21,16 @@ public interface Kernel {
     EventFlag eventFlag();
 
     EventPoll epoll();
+
+    PipeEnds pipe();
+
+    /** Returns whether the host with an address answers an echo request in time. */
+    boolean echo(InetAddress address, long nanos);
+
+    /** Holds the default group of asynchronous channels of the process that runs, once it has one. */
+    AtomicReference<@Nullable Object> defaultGroup();
+
+    record PipeEnds(Descriptor source, Descriptor sink) {}
 
     /** An eventfd(2), with which one thread wakes a selector. It is readable while it is set. */
     interface EventFlag extends Descriptor {

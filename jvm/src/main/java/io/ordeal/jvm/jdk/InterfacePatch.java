@@ -11,6 +11,7 @@ final class InterfacePatch {
             "getByName0",
             "getByIndex0",
             "getByInetAddress0",
+            "boundInetAddress0",
             "isUp0",
             "isLoopback0",
             "isP2P0",

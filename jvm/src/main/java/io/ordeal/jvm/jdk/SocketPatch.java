@@ -100,14 +100,14 @@ final class SocketPatch {
     }
 
     /** Replaces all calls of methods of a class in {@code sun.nio.ch}. */
-    private static void forward(Patch patch, String hooks, String owner, String... methods) {
+    static void forward(Patch patch, String hooks, String owner, String... methods) {
         for (String method : methods) {
             replace(patch, NIO + "*", NIO + owner + "." + method, hooks);
         }
     }
 
     /** Replaces calls by calls of the hook with the same name. An instance becomes the first argument. */
-    private static void replace(Patch patch, String in, String method, String hooks) {
+    static void replace(Patch patch, String in, String method, String hooks) {
         patch.replaceCalls(in, method, (code, call) -> {
             var type = call.opcode() == Opcode.INVOKESTATIC
                     ? call.typeSymbol()

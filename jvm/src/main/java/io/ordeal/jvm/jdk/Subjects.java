@@ -13,6 +13,7 @@ final class Subjects {
     static List<Patch> patches() {
         var all = new ArrayList<Consumer<Patch>>();
         all.add(AddressCachePatch::declare);
+        all.add(ChannelPatch::declare);
         all.add(CleanerPatch::declare);
         all.add(Subjects::files);
         all.add(FolderPatch::declare);

@@ -6,14 +6,21 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A machine on the network. It has one address besides loopback, and runs one process at a time. */
 final class Host {
 
     static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+    private static final List<InetAddress> BROADCASTS = Stream.of("255.255.255.255", "10.0.255.255", "127.255.255.255")
+            .map(InetAddress::ofLiteral)
+            .toList();
 
     private final VirtualNetwork network;
     private final String name;
@@ -29,6 +36,11 @@ final class Host {
     /** What its process has open, by number. */
     private final SortedMap<Integer, OpenFile> files = new TreeMap<>();
 
+    /** When its last packet arrives, by the name of the receiver and without the delays of impairments. */
+    private final Map<String, Long> arrivals = new TreeMap<>();
+
+    private final AtomicReference<@Nullable Object> defaultGroup = new AtomicReference<>();
+
     /** Null until its process first uses the network, which is when a JVM decides it. */
     private @Nullable Boolean ipv6;
 
@@ -42,6 +54,19 @@ final class Host {
         } catch (UnknownHostException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    static boolean isBroadcast(InetAddress address) {
+        return BROADCASTS.contains(address);
+    }
+
+    /** Returns when a packet arrives that could arrive at {@code earliest}, but does not overtake those before it. */
+    long inOrder(Host to, long earliest) {
+        return arrivals.merge(to.name, earliest, (last, next) -> Math.max(last + 1, next));
+    }
+
+    AtomicReference<@Nullable Object> defaultGroup() {
+        return defaultGroup;
     }
 
     VirtualNetwork network() {
@@ -101,5 +126,6 @@ final class Host {
     void closeAll() {
         files().forEach(OpenFile::abandon);
         ipv6 = null;
+        defaultGroup.set(null);
     }
 }

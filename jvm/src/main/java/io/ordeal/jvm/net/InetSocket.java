@@ -16,7 +16,6 @@ abstract class InetSocket extends OpenFile implements SocketDescriptor {
 
     private static final InetAddress ANY_V4 = InetAddress.ofLiteral("0.0.0.0");
     private static final InetAddress ANY_V6 = InetAddress.ofLiteral("::");
-    private static final InetAddress BROADCAST = InetAddress.ofLiteral("255.255.255.255");
 
     private final boolean ipv6;
     private final Map<SocketSetting, Integer> options = new EnumMap<>(SocketSetting.class);
@@ -121,7 +120,7 @@ abstract class InetSocket extends OpenFile implements SocketDescriptor {
         }
         if (host().network().route(host(), address) != host()
                 && !address.isMulticastAddress()
-                && !address.equals(BROADCAST)) {
+                && !Host.isBroadcast(address)) {
             throw new BindException("Cannot assign requested address");
         }
         var wanted = new InetSocketAddress(
@@ -158,7 +157,7 @@ abstract class InetSocket extends OpenFile implements SocketDescriptor {
     final InetSocketAddress bindForSending(InetAddress to) throws IOException {
         requireFamily(to);
         InetAddress own = local.getAddress();
-        if (own.isAnyLocalAddress() || own.isMulticastAddress() || own.equals(BROADCAST)) {
+        if (own.isAnyLocalAddress() || own.isMulticastAddress() || Host.isBroadcast(own)) {
             own = !to.isLoopbackAddress() ? host().address() : to instanceof Inet6Address ? to : Host.LOOPBACK;
         }
         if (own instanceof Inet6Address != to instanceof Inet6Address) {

@@ -3,10 +3,10 @@ package io.ordeal.jvm.net;
 import io.ordeal.jvm.hook.Descriptor;
 import io.ordeal.jvm.hook.Kernel;
 import io.ordeal.jvm.hook.SocketDescriptor;
-import java.io.IOException;
-import java.net.SocketException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The table of the descriptors of all hosts, and the calls that open them. */
@@ -45,11 +45,23 @@ final class SystemCalls implements Kernel {
     }
 
     @Override
-    public SocketDescriptor socket(boolean ipv6, boolean stream) throws IOException {
-        if (!stream) {
-            throw new SocketException("datagrams cannot be simulated yet, only TCP");
-        }
-        return new TcpSocket(network.running(), ipv6);
+    public SocketDescriptor socket(boolean ipv6, boolean stream) {
+        return stream ? new TcpSocket(network.running(), ipv6) : new UdpSocket(network.running(), ipv6);
+    }
+
+    @Override
+    public PipeEnds pipe() {
+        return PipeBuffer.open(network.running());
+    }
+
+    @Override
+    public boolean echo(InetAddress address, long nanos) {
+        return Echo.isAnswered(network.running(), address, nanos);
+    }
+
+    @Override
+    public AtomicReference<@Nullable Object> defaultGroup() {
+        return network.running().defaultGroup();
     }
 
     @Override

@@ -220,7 +220,7 @@ public final class VirtualNetwork {
         if (from == to) {
             return 0;
         }
-        long delay = delay(from, to);
+        long delay = latency() + impairedDelay(from, to);
         for (Impaired how : from.impairments()) {
             for (int i = 0; i < MOST_RETRANSMISSIONS && happens(how.lossPercent, "lost", from, to); i++) {
                 delay += RETRANSMISSION_NANOS << i;
@@ -229,7 +229,7 @@ public final class VirtualNetwork {
         return delay;
     }
 
-    /** Sends a packet that is never sent again. It arrives once, twice or not at all, and may overtake others. Within a host it arrives at once. */
+    /** Sends a packet that is never sent again. Only faults lose it, duplicate it or let it overtake others. Within a host it arrives at once. */
     void sendPacket(Host from, Host to, Runnable arrival) {
         if (from == to) {
             arrival.run();
@@ -243,7 +243,7 @@ public final class VirtualNetwork {
             copies += happens(how.duplicatePercent, "duplicated", from, to) ? 1 : 0;
         }
         for (int i = 0; i < copies; i++) {
-            scheduler.at(scheduler.now() + delay(from, to), () -> {
+            scheduler.at(from.inOrder(to, scheduler.now() + latency()) + impairedDelay(from, to), () -> {
                 if (from.isCutFrom(to)) {
                     count("dropped", from, to);
                 } else {
@@ -253,9 +253,13 @@ public final class VirtualNetwork {
         }
     }
 
-    private long delay(Host from, Host to) {
+    private long latency() {
+        return FASTEST_NANOS + (long) scheduler.random().nextInt(SPREAD_NANOS);
+    }
+
+    private long impairedDelay(Host from, Host to) {
         Random random = scheduler.random();
-        long delay = FASTEST_NANOS + (long) random.nextInt(SPREAD_NANOS);
+        long delay = 0;
         for (Impaired how : from.impairments()) {
             if (happens(how.delayPercent, "delayed", from, to)) {
                 long jitter = how.jitterNanos == 0 ? 0 : random.nextLong(-how.jitterNanos, how.jitterNanos);

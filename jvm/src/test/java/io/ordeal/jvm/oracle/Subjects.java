@@ -24,7 +24,10 @@ final class Subjects {
         ALL.put("threads", ThreadSubject::new);
 
         // Pipes and asynchronous channels
-
+        ALL.put("async-files", AsyncFileSubject::new);
+        ALL.put("async-sockets", AsyncSocketSubject::new);
+        ALL.put("datagrams", DatagramSubject::new);
+        ALL.put("pipes", PipeSubject::new);
     }
 
     private Subjects() {}
