@@ -166,8 +166,13 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
     private Result simulate(Watch watch) throws IOException, InterruptedException {
         Artifacts.useBuild(build);
         System.setProperty("ordeal.seed", Long.toString(seed));
-        return new LeadingMethod(TestLifecycle.class, "perform", type, method, arguments)
+        int first = attempts + 1;
+        Result result = new LeadingMethod(TestLifecycle.class, "perform", type, method, arguments)
                 .simulate(seed, this::startAttempt, Optional.empty(), watch);
+        for (int abandoned = first; abandoned < attempts; abandoned++) {
+            RunFolder.remove(runs(abandoned));
+        }
+        return result;
     }
 
     private void removePassed(Result last) throws IOException {
@@ -185,7 +190,11 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
 
     /** Each simulation needs its own store: runs are named after the time, and all simulations start at one time. */
     private Path runs() {
-        return Path.of(store, "%s-%08x".formatted(Path.of(folder).getFileName(), attempts));
+        return runs(attempts);
+    }
+
+    private Path runs(int attempt) {
+        return Path.of(store, "%s-%08x".formatted(Path.of(folder).getFileName(), attempt));
     }
 
     private static Failure failure(Result result) {
@@ -194,7 +203,13 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
     }
 
     private static String message(Throwable thrown) {
-        return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : thrown.toString();
+        return thrown instanceof AssertionError ? String.valueOf(thrown.getMessage()) : withCause(thrown);
+    }
+
+    /** An error of a static initializer has no message of its own. */
+    private static String withCause(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return thrown.getMessage() == null && cause != null ? thrown + ": " + cause : thrown.toString();
     }
 
     private static String faults(String schedule) {

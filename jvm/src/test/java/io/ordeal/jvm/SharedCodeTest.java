@@ -2,24 +2,35 @@ package io.ordeal.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.machine.LeadingMethod;
+import io.ordeal.jvm.machine.LeadingMethod.Result;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -59,6 +70,37 @@ class SharedCodeTest {
                         method.getName(), () -> assertThat(printed(method)).isEqualTo(SAME)));
     }
 
+    /** The first simulation has to start again; the second one knows better. Both then do the same. */
+    @Test
+    void nodesMayGenerateDifferentClassesOfOneName() {
+        List<String> lines =
+                output.stream().filter(line -> line.startsWith("conflict ")).toList();
+        assertThat(lines.getFirst()).startsWith("conflict 2 null ");
+        assertThat(lines.getLast()).isEqualTo(lines.getFirst().replace("conflict 2", "conflict 1"));
+    }
+
+    static void generateDifferently() throws InterruptedException {
+        assertThat(Nodes.outputs(Program.ofTest().main(Generator.class))).containsExactly("n1\n", "n2\n");
+    }
+
+    /** Generates a class that has the name of its host, as libraries do with random names of fields. */
+    static final class Generator {
+
+        private Generator() {}
+
+        public static void main(String[] arguments) throws Exception {
+            String host = InetAddress.getLocalHost().getHostName();
+            byte[] bytes = ClassFile.of()
+                    .build(
+                            ClassDesc.of(Generator.class.getName() + "Proxy"),
+                            type -> type.withField(host, ConstantDescs.CD_int, 0));
+            System.out.println(MethodHandles.lookup()
+                    .defineClass(bytes)
+                    .getDeclaredFields()[0]
+                    .getName());
+        }
+    }
+
     private static String printed(Method method) {
         return output.stream()
                 .filter(line -> line.startsWith(method.getName() + " "))
@@ -71,6 +113,18 @@ class SharedCodeTest {
         for (Method method :
                 Stream.concat(methods(StaticState.class), methods(Nodes.class)).toList()) {
             System.out.println(method.getName() + " " + repeat(method, folder));
+        }
+        for (int i = 0; i < 2; i++) {
+            var attempts = new AtomicInteger();
+            Result result = new LeadingMethod(SharedCodeTest.class, "generateDifferently")
+                    .simulate(
+                            1,
+                            () -> folder.resolve(attempts.incrementAndGet() + "-" + System.nanoTime()),
+                            Optional.empty(),
+                            Watch.NOTHING);
+            System.out.printf(
+                    "conflict %s %s %s%n",
+                    attempts, result.thrown(), result.decisions().fingerprint());
         }
         System.exit(0);
     }

@@ -35,6 +35,8 @@ final class ClassPath {
     private final Map<String, Optional<URL>> first = new ConcurrentHashMap<>();
     private final Map<String, List<URL>> all = new ConcurrentHashMap<>();
     private final Map<String, byte[]> unshared = new ConcurrentHashMap<>();
+    private @Nullable SharedLoader common;
+    private boolean isShared = true;
 
     ClassPath(List<Path> entries) {
         this.entries = entries.stream().map(ClassPath::url).toArray(URL[]::new);
@@ -53,6 +55,19 @@ final class ClassPath {
 
     URL[] entries() {
         return entries.clone();
+    }
+
+    /** Returns a loader for a new process; the same for all, as long as that is possible. */
+    SharedLoader sharedLoader() {
+        SharedLoader loader = common == null ? new SharedLoader(this) : common;
+        common = isShared ? loader : null;
+        return loader;
+    }
+
+    /** Gives each later process a new loader. */
+    void unshare() {
+        isShared = false;
+        common = null;
     }
 
     /** Returns its classes as processes share them. */

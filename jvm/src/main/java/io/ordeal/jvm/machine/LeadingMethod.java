@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The static method that leads a simulation: it starts the nodes, and runs the clients and the nemesis. It is a
- * simulated program itself, so each simulation loads its class again, from the class path of this JVM.
+ * simulated program itself, with the class path of this JVM.
  */
 public final class LeadingMethod {
 
@@ -45,7 +45,7 @@ public final class LeadingMethod {
 
     /**
      * Runs the method in a simulation. If a program needs published jars that are not known yet, finds them and starts
-     * again.
+     * again. It also starts again if processes turn out to need a loader each.
      *
      * @param folders is asked before each start for a new folder, which gets the disks and logs of the hosts
      * @param traced the host to trace
@@ -62,13 +62,28 @@ public final class LeadingMethod {
             Optional<ProcessTrace> trace = traced.map(ProcessTrace::new);
             trace.ifPresent(simulation.decisions()::trace);
             var thrown = new AtomicReference<@Nullable Throwable>();
-            simulation.run(HOST, () -> thrown.set(invoke(classPath)));
+            if (!run(simulation, () -> thrown.set(invoke(classPath)))) {
+                continue;
+            }
             simulation.decisions().ended(simulation.now(), thrown.get() != null);
             Optional<Artifacts.Missing> missing = missing(thrown.get());
             if (missing.isEmpty()) {
                 return new Result(thrown.get(), simulation.decisions(), simulation.left(), trace);
             }
             missing.get().resolve();
+        }
+    }
+
+    /** Returns whether the simulation has come to its end; false if it has to start again. */
+    private static boolean run(ProgramSimulation simulation, Runnable program) throws InterruptedException {
+        try {
+            simulation.run(HOST, program);
+            return true;
+        } catch (IllegalStateException e) {
+            if (e.getCause() instanceof SharedLoader.Conflict) {
+                return false;
+            }
+            throw e;
         }
     }
 

@@ -30,7 +30,6 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     private static final Pattern SIMULATION = Pattern.compile("io\\.ordeal\\.jvm\\.[a-z]+\\..*");
 
     private static final Map<List<Path>, ClassPath> CLASS_PATHS = new HashMap<>();
-    private static final Map<List<Path>, SharedLoader> SHARED = new HashMap<>();
 
     static {
         registerAsParallelCapable();
@@ -55,9 +54,7 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     public static ProgramLoader of(List<Path> entries) {
         ClassPath classPath = CLASS_PATHS.computeIfAbsent(entries, ClassPath::new);
         Properties properties = ProgramSimulation.current().running().properties();
-        return "false".equals(properties.getProperty(SHARE))
-                ? new ProgramLoader(classPath)
-                : SHARED.computeIfAbsent(entries, _ -> new SharedLoader(classPath));
+        return "false".equals(properties.getProperty(SHARE)) ? new ProgramLoader(classPath) : classPath.sharedLoader();
     }
 
     /** Returns a class of the simulation itself, which exists once; null if the name is not that of one. */

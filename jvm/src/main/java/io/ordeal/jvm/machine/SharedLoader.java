@@ -5,7 +5,10 @@ import io.ordeal.jvm.statics.ProgramCode;
 import io.ordeal.jvm.statics.SharedClasses;
 import org.jspecify.annotations.Nullable;
 
-/** The loader that all processes with one class path share, in all simulations of a JVM. Each process has its own static fields. */
+/**
+ * The loader that all processes with one class path share, in all simulations of a JVM. Each process has its own static fields. Once two processes have generated
+ * different classes of one name, each process gets a new one.
+ */
 final class SharedLoader extends ProgramLoader implements SharedCode.Loader {
 
     static {
@@ -18,8 +21,18 @@ final class SharedLoader extends ProgramLoader implements SharedCode.Loader {
     SharedLoader(ClassPath classPath) {
         super(classPath);
         this.code = classPath.code();
-        this.classes = new SharedClasses(code, this::findLoadedClass, () -> {
-            throw new LinkageError("processes generate different classes of one name; set " + SHARE + "=false");
+        this.classes = new SharedClasses(code, this::findLoadedClass, () -> unshare(classPath));
+    }
+
+    /** Ends a simulation that has to start again, because its processes need a loader each. */
+    static final class Conflict extends RuntimeException {}
+
+    /** The classes are rewritten in the same way for a loader of one process. So a seed does the same, whether this has happened before or not. */
+    private static void unshare(ClassPath classPath) {
+        classPath.unshare();
+        ProgramSimulation simulation = ProgramSimulation.current();
+        simulation.at(simulation.now(), () -> {
+            throw new Conflict();
         });
     }
 
@@ -36,6 +49,13 @@ final class SharedLoader extends ProgramLoader implements SharedCode.Loader {
     @Override
     byte @Nullable [] rewritten(String name) {
         byte[] generated = classes.generatedStatics(name);
-        return generated == null ? code.rewritten(name) : generated;
+        try {
+            return generated == null ? code.rewritten(name) : generated;
+        } catch (IllegalArgumentException e) {
+            throw new LinkageError(
+                    "processes cannot share the class %s: %s; set the property %s=false"
+                            .formatted(name, e.getMessage(), SHARE),
+                    e);
+        }
     }
 }

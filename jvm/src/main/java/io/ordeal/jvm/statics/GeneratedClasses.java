@@ -54,8 +54,14 @@ final class GeneratedClasses {
             throw new LinkageError("attempted duplicate class definition for " + name.replace('/', '.'));
         }
         byte[] other = originals.get(name);
-        if (other == null ? classPath.shapes().model(name) != null : !Arrays.equals(other, bytes)) {
+        if (earlier != null && other != null && !Arrays.equals(other, bytes)) {
             unshare.run();
+            throw new LinkageError("another process has generated another class " + name);
+        }
+        if (classPath.shapes().model(name) != null) {
+            throw new LinkageError(
+                    "processes cannot share the class %s, which the program replaces; set the property ordeal.share=false"
+                            .formatted(name));
         }
         originals.put(name, bytes);
         ProcessStatics.defined().add(name);

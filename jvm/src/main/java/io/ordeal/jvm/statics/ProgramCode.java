@@ -1,5 +1,7 @@
 package io.ordeal.jvm.statics;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ public final class ProgramCode {
     private final Function<String, byte @Nullable []> files;
     private final UnaryOperator<byte[]> simulated;
     private final ClassShapes shapes;
+    private final Map<String, byte[]> rewritten = new ConcurrentHashMap<>();
 
     /**
      * @param files returns the file of a class; null if there is none
@@ -44,6 +47,10 @@ public final class ProgramCode {
 
     /** Returns a class as it has to be defined; null if there is none. */
     public byte @Nullable [] rewritten(String name) {
+        return rewritten.computeIfAbsent(name, this::rewrite);
+    }
+
+    private byte @Nullable [] rewrite(String name) {
         if (name.endsWith(StaticsClass.SUFFIX)) {
             ClassShape shape = shapes.of(origin(name));
             return shape == null || !shape.isPerProcess() ? null : StaticsClass.generate(shape);
