@@ -4,6 +4,9 @@ import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
+import io.ordeal.jvm.process.JvmOptions;
+import io.ordeal.jvm.process.NodeDefaults;
+import io.ordeal.jvm.process.NodeFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -13,16 +16,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * An ordinary Java program, and how a node starts it. Arguments, files and properties may have {@code $data}, the folder of the node.
+ * An ordinary Java program, and how a node starts it. Arguments, files, properties and options may have {@code $data}, the folder of the node.
  *
- * @param jars published ones such as {@code org.apache.zookeeper:zookeeper:3.9.3}, files, folders of classes, or {@code FOLDER/*}; none for the classes
+ * @param jars published ones such as {@code org.apache.zookeeper:zookeeper:3.9.3}, files, folders of classes, {@code FOLDER/*}, or URLs of Maven repositories that have the published ones; none for the classes
  *     of the test and its libraries
  * @param ports on which clients are served, the usual one first
  * @param files by name, in the folder of the node; written before its first start
+ * @param options of its JVM
  */
 public record Program(
         List<String> jars,
@@ -30,10 +37,28 @@ public record Program(
         List<String> arguments,
         List<Integer> ports,
         SortedMap<String, String> files,
-        SortedMap<String, String> properties) {
+        SortedMap<String, String> properties,
+        List<String> options) {
 
     /** Stands for the folder of the node. */
     public static final String DATA = "$data";
+
+    /** @throws IllegalArgumentException if an option is wrong, or cannot be simulated */
+    public Program {
+        options = List.copyOf(options);
+        var _ = new JvmOptions(options);
+    }
+
+    /** Makes a program without options for its JVM. */
+    public Program(
+            List<String> jars,
+            String mainClass,
+            List<String> arguments,
+            List<Integer> ports,
+            SortedMap<String, String> files,
+            SortedMap<String, String> properties) {
+        this(jars, mainClass, arguments, ports, files, properties, List.of());
+    }
 
     /** Uses jars: published ones come with all that they need. */
     public static Program of(String... jars) {
@@ -52,19 +77,19 @@ public record Program(
 
     /** Names a class that the test itself may lack. */
     public Program main(String type, String... mainArguments) {
-        return new Program(jars, type, List.of(mainArguments), ports, files, properties);
+        return new Program(jars, type, List.of(mainArguments), ports, files, properties, options);
     }
 
     /** Names a port on which clients are served. */
     public Program port(int port) {
         var all = new ArrayList<>(ports);
         all.add(port);
-        return new Program(jars, mainClass, arguments, List.copyOf(all), files, properties);
+        return new Program(jars, mainClass, arguments, List.copyOf(all), files, properties, options);
     }
 
     /** Writes a file into the folder of the node before its first start. */
     public Program file(String name, String text) {
-        return new Program(jars, mainClass, arguments, ports, with(files, name, text), properties);
+        return new Program(jars, mainClass, arguments, ports, with(files, name, text), properties, options);
     }
 
     /** Copies a text file, such as the configuration, into the folder of the node before its first start. */
@@ -78,7 +103,18 @@ public record Program(
 
     /** Sets a system property. */
     public Program property(String name, String value) {
-        return new Program(jars, mainClass, arguments, ports, files, with(properties, name, value));
+        return new Program(jars, mainClass, arguments, ports, files, with(properties, name, value), options);
+    }
+
+    /**
+     * Adds options for the JVM of the node, as the command {@code java} takes them: {@code --add-opens}, {@code --add-exports}, {@code -D}, {@code -ea} or
+     * {@code -Xmx}. Options that only tune a JVM have no effect.
+     *
+     * @throws IllegalArgumentException if one is wrong, or cannot be simulated
+     */
+    public Program jvmOptions(String... more) {
+        List<String> all = Stream.concat(options.stream(), Stream.of(more)).toList();
+        return new Program(jars, mainClass, arguments, ports, files, properties, all);
     }
 
     private static SortedMap<String, String> with(SortedMap<String, String> all, String name, String value) {
@@ -89,13 +125,13 @@ public record Program(
 
     /** Writes the files of a node. They are durable from the start. */
     void install(ProgramSimulation simulation, String host) {
-        Path folder = simulation.disk().of(host);
+        var folders = new NodeFolders(simulation.disk().of(host));
         try {
-            Files.createDirectories(folder);
+            folders.create();
             for (var file : files.entrySet()) {
-                Path path = folder.resolve(file.getKey());
+                Path path = folders.real().resolve(file.getKey());
                 Files.createDirectories(path.getParent());
-                Files.writeString(path, file.getValue().replace(DATA, folder.toString()));
+                Files.writeString(path, file.getValue().replace(DATA, folders.data()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -105,15 +141,28 @@ public record Program(
 
     /** Starts a process on a host that runs this program. */
     SimulatedProcess start(ProgramSimulation simulation, String host) {
-        String folder = simulation.disk().of(host).toString();
+        var folders = new NodeFolders(simulation.disk().of(host));
+        UnaryOperator<String> filled = text -> text.replace(DATA, folders.data());
+        var jvm = new JvmOptions(options.stream().map(filled).toList());
+        String[] given = arguments.stream().map(filled).toArray(String[]::new);
+        List<Path> classPath =
+                Artifacts.classPath(jars).stream().map(Path::toAbsolutePath).toList();
         SimulatedProcess process = simulation.process(host);
-        properties.forEach((name, value) -> process.properties().setProperty(name, value.replace(DATA, folder)));
-        String[] given = arguments.stream()
-                .map(argument -> argument.replace(DATA, folder))
-                .toArray(String[]::new);
-        List<Path> classPath = Artifacts.classPath(jars);
+        Properties all = process.properties();
+        all.putAll(NodeDefaults.properties(classPath));
+        all.putAll(folders.properties());
+        all.putAll(jvm.properties());
+        properties.forEach((name, value) -> all.setProperty(name, filled.apply(value)));
+        if (!jvm.ofLoader().isEmpty()) {
+            all.setProperty("ordeal.share", "false");
+        }
+        folders.applyTo(process.state());
+        jvm.applyTo(process.state());
         simulation.start(process, "main", () -> {
+            NodeDefaults.setLocale();
             var loader = ProgramLoader.of(classPath);
+            jvm.applyTo(loader);
+            process.state().useLoader(loader);
             Thread.currentThread().setContextClassLoader(loader);
             try {
                 Method main = loader.loadClass(mainClass).getMethod("main", String[].class);

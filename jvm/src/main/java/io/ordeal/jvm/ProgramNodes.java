@@ -3,6 +3,7 @@ package io.ordeal.jvm;
 import io.ordeal.jvm.machine.LeadingMethod;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
+import io.ordeal.jvm.process.NodeFolders;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.NodeMonitor.EndedProcess;
 import io.ordeal.nemesis.cluster.Timeline;
@@ -19,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Nodes that are processes of a simulation. They are used by a program in the same simulation: the test. */
@@ -87,7 +89,10 @@ public final class ProgramNodes {
                     String what = process(node).isOver()
                             ? howEnded(process(node))
                             : "ran for " + START_LIMIT.toSeconds() + " s";
-                    throw notStarted(node, what + " without accepting clients on port " + port);
+                    String hint = simulation.network().acceptsOnlyItself(node.value(), port)
+                            ? ", where it listens only on a loopback address; let it listen on 0.0.0.0"
+                            : "";
+                    throw notStarted(node, what + " without accepting clients on port " + port + hint);
                 }
                 simulation.sleep(POLL_NANOS);
             }
@@ -104,7 +109,7 @@ public final class ProgramNodes {
         return "has ended" + (process.status() == 0 ? "" : " with status " + process.status());
     }
 
-    /** Returns how the process of a node has ended; empty if it runs. Its output has {@code $data} for its folder, which differs in each run. */
+    /** Returns how the process of a node has ended; empty if it runs. Its output has {@code $data} for its folder. */
     Optional<EndedProcess> ended(NodeName node) {
         SimulatedProcess process = process(node);
         if (!process.isOver()) {
@@ -116,7 +121,9 @@ public final class ProgramNodes {
     List<String> output(NodeName node) {
         return simulation
                 .output(node.value())
-                .replace(simulation.disk().of(node.value()).toString(), Program.DATA)
+                .replaceAll(
+                        Pattern.quote(new NodeFolders(simulation.disk().of(node.value())).data()) + "(?![\\w-]|\\.\\w)",
+                        Matcher.quoteReplacement(Program.DATA))
                 .lines()
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.ordeal.harness.storefile;
 import io.ordeal.harness.storefile.YamlFields.YamlValue;
 import io.ordeal.jvm.Program;
 import io.ordeal.jvm.machine.Artifacts;
+import io.ordeal.jvm.process.JvmOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,19 +15,21 @@ import java.util.stream.Stream;
  * @param jars coordinates of published ones, and jars or folders of classes, relative to the file
  * @param main name of the class that is started
  * @param files by name, in the folder with a node's data
+ * @param options of its JVM
  */
 public record JavaProgram(
         List<String> jars,
         String main,
         List<Template> arguments,
         SortedMap<String, Template> properties,
-        SortedMap<String, Template> files) {
+        SortedMap<String, Template> files,
+        List<Template> options) {
 
     /** @param ofCommand the placeholders of a command; a Java program also has one for its folder */
     static JavaProgram parse(YamlValue value, List<String> ofCommand) {
         List<String> names =
                 Stream.concat(ofCommand.stream(), Stream.of("data")).toList();
-        YamlFields fields = value.fields().only(List.of("jars", "main", "arguments", "properties", "files"));
+        YamlFields fields = value.fields().only(List.of("jars", "main", "arguments", "properties", "files", "options"));
         String jars =
                 "the class path of the program, such as jars: [target/classes, org.apache.zookeeper:zookeeper:3.9.4]";
         return new JavaProgram(
@@ -37,7 +40,22 @@ public record JavaProgram(
                         .map(words -> CommandWords.parse(words, names))
                         .orElse(List.of()),
                 fields.templates("properties", names),
-                fields.templates("files", names));
+                fields.templates("files", names),
+                fields.find("options").map(words -> options(words, names)).orElse(List.of()));
+    }
+
+    /** Checks the options that have no placeholder now, when their line is known. */
+    private static List<Template> options(YamlValue words, List<String> names) {
+        List<Template> options = CommandWords.parse(words, names);
+        try {
+            var _ = new JvmOptions(options.stream()
+                    .map(Template::text)
+                    .filter(option -> !option.contains("$"))
+                    .toList());
+        } catch (IllegalArgumentException e) {
+            throw words.problem(String.valueOf(e.getMessage()));
+        }
+        return options;
     }
 
     /**
@@ -51,7 +69,8 @@ public record JavaProgram(
                                 ? jar
                                 : folder.resolve(jar).toString())
                         .toArray(String[]::new))
-                .main(main, values.words(arguments).toArray(String[]::new));
+                .main(main, values.words(arguments).toArray(String[]::new))
+                .jvmOptions(values.words(options).toArray(String[]::new));
         for (var file : files.entrySet()) {
             program = program.file(file.getKey(), values.fill(file.getValue()));
         }

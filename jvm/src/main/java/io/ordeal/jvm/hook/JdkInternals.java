@@ -1,6 +1,7 @@
 package io.ordeal.jvm.hook;
 
 import java.io.FileDescriptor;
+import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -114,6 +115,52 @@ public final class JdkInternals {
                 UNBLOCK.invokeExact(thread);
                 thread = next;
             }
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Makes a pool as the JDK makes its common one. */
+    public static ForkJoinPool newCommonPool() {
+        try {
+            return (ForkJoinPool) MethodHandles.privateLookupIn(ForkJoinPool.class, MethodHandles.lookup())
+                    .findConstructor(ForkJoinPool.class, MethodType.methodType(void.class, byte.class))
+                    .invokeExact((byte) 0);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Opens a folder as the file descriptor with a certain number, which it closes first if it is open. */
+    static void openAs(String folder, int descriptor) throws IOException {
+        try {
+            int opened = (int)
+                    ofDescriptors("open0", int.class, String.class, int.class).invokeExact(folder, 0);
+            ofDescriptors("dup2", void.class, int.class, int.class).invokeExact(opened, descriptor);
+            if (opened != descriptor) {
+                ofDescriptors("close0", void.class, int.class).invokeExact(opened);
+            }
+        } catch (Throwable e) {
+            throw new IOException(folder + " cannot be opened as the file descriptor " + descriptor + ": " + e, e);
+        }
+    }
+
+    private static MethodHandle ofDescriptors(String name, Class<?> result, Class<?>... parameters)
+            throws ReflectiveOperationException {
+        return staticMethod(Class.forName("sun.nio.ch.InheritedChannel"), name, result, parameters);
+    }
+
+    private static MethodHandle staticMethod(Class<?> type, String name, Class<?> result, Class<?>... parameters)
+            throws ReflectiveOperationException {
+        return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+                .findStatic(type, name, MethodType.methodType(result, parameters));
+    }
+
+    /** Lets the JVM link all unnamed modules with a package. Reflection does not learn of that. */
+    static void allowLinking(Module module, String packageName) {
+        try {
+            staticMethod(Module.class, "addExportsToAllUnnamed0", void.class, Module.class, String.class)
+                    .invokeExact(module, packageName);
         } catch (Throwable e) {
             throw new IllegalStateException(e);
         }

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Machine {
 
-    private static final int PROCESSORS = 4;
+    /** How many processors a host has, unless the options of its program say otherwise. */
+    public static final int PROCESSORS = 4;
+
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** How many steps a thread makes before it gives way, unless the simulator wants it sooner. */
@@ -45,6 +47,9 @@ public final class Machine {
     public static void install(@Nullable Simulator next) {
         JdkInternals.resetCounters();
         KEPT.clear();
+        if (next == null) {
+            ProcessState.simulationEnded();
+        }
         simulator = next;
     }
 
@@ -110,7 +115,10 @@ public final class Machine {
 
     /** Replaces {@link Runtime#availableProcessors}, so that pools have as many threads everywhere. */
     public static int availableProcessors(Runtime runtime) {
-        return PROCESSORS;
+        ProcessState process = ProcessState.current();
+        return process == null || process.processors == PROCESSORS || Callers.isJdkInitializer()
+                ? PROCESSORS
+                : process.processors;
     }
 
     /** Replaces the hash code of classes in method types, which the JVM would give them at random, and a simulation the same to all. */

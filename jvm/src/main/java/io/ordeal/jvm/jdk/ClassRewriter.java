@@ -39,8 +39,8 @@ public final class ClassRewriter {
 
     static final ClassDesc MACHINE = ClassDesc.of("io.ordeal.jvm.hook.Machine");
     static final ClassDesc PROGRAM_THREAD = ClassDesc.of("io.ordeal.jvm.hook.ProgramThread");
-    private static final ClassDesc PROCESS = ClassDesc.of("io.ordeal.jvm.machine.ProcessCalls");
-    private static final ClassDesc DRIVERS = ClassDesc.of("io.ordeal.jvm.machine.ProcessDrivers");
+    private static final ClassDesc JVM_CALLS = ClassDesc.of("io.ordeal.jvm.hook.JvmCalls");
+    private static final ClassDesc FIGURES = ClassDesc.of("io.ordeal.jvm.hook.ProcessFigures");
     private static final ClassDesc NATIVE_CODE = ClassDesc.of("io.ordeal.jvm.machine.NativeCode");
     private static final String THREAD = "java/lang/Thread";
     private static final String SYSTEM = "java/lang/System";
@@ -57,40 +57,11 @@ public final class ClassRewriter {
             .map(call -> call.substring(call.indexOf('.') + 1, call.indexOf('(')))
             .collect(toSet());
 
-    /** Calls to replace in programs, but not in the JDK: what belongs to the process. */
-    private static final Map<String, ClassDesc> CALLS_OF_PROGRAMS = Map.ofEntries(
-            Map.entry("java/lang/System.exit(I)V", PROCESS),
-            Map.entry("java/lang/Runtime.exit(I)V", PROCESS),
-            Map.entry("java/lang/Runtime.halt(I)V", PROCESS),
-            Map.entry("java/lang/Runtime.addShutdownHook(Ljava/lang/Thread;)V", PROCESS),
-            Map.entry("java/lang/Runtime.removeShutdownHook(Ljava/lang/Thread;)Z", PROCESS),
-            Map.entry("java/io/File.deleteOnExit()V", PROCESS),
-            Map.entry(
-                    "java/lang/Thread.setDefaultUncaughtExceptionHandler(Ljava/lang/Thread$UncaughtExceptionHandler;)V",
-                    PROCESS),
-            Map.entry("java/lang/System.getProperty(Ljava/lang/String;)Ljava/lang/String;", PROCESS),
-            Map.entry("java/lang/System.getProperty(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;", PROCESS),
-            Map.entry("java/lang/System.setProperty(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;", PROCESS),
-            Map.entry("java/lang/System.clearProperty(Ljava/lang/String;)Ljava/lang/String;", PROCESS),
-            Map.entry("java/lang/System.getProperties()Ljava/util/Properties;", PROCESS),
-            Map.entry("java/lang/Boolean.getBoolean(Ljava/lang/String;)Z", PROCESS),
-            Map.entry("java/lang/Integer.getInteger(Ljava/lang/String;)Ljava/lang/Integer;", PROCESS),
-            Map.entry("java/lang/Integer.getInteger(Ljava/lang/String;I)Ljava/lang/Integer;", PROCESS),
-            Map.entry("java/lang/Long.getLong(Ljava/lang/String;)Ljava/lang/Long;", PROCESS),
-            Map.entry("java/lang/Long.getLong(Ljava/lang/String;J)Ljava/lang/Long;", PROCESS),
-            Map.entry("java/sql/DriverManager.registerDriver(Ljava/sql/Driver;)V", DRIVERS),
-            Map.entry("java/sql/DriverManager.registerDriver(Ljava/sql/Driver;Ljava/sql/DriverAction;)V", DRIVERS),
-            Map.entry("java/sql/DriverManager.getConnection(Ljava/lang/String;)Ljava/sql/Connection;", DRIVERS),
-            Map.entry(
-                    "java/sql/DriverManager.getConnection(Ljava/lang/String;Ljava/lang/String;Ljava/lang/String;)Ljava/sql/Connection;",
-                    DRIVERS),
-            Map.entry(
-                    "java/sql/DriverManager.getConnection(Ljava/lang/String;Ljava/util/Properties;)Ljava/sql/Connection;",
-                    DRIVERS),
-            Map.entry("java/net/InetAddress.getLocalHost()Ljava/net/InetAddress;", PROCESS),
-            Map.entry(
-                    "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;",
-                    PROCESS));
+    /** Calls of native methods to replace in programs, but not in the JDK. */
+    private static final Map<String, ClassDesc> CALLS_OF_PROGRAMS = Map.of(
+            "java/lang/Runtime.maxMemory()J", FIGURES,
+            "java/lang/Runtime.totalMemory()J", FIGURES,
+            "java/lang/Runtime.freeMemory()J", FIGURES);
 
     /** Calls whose last argument names native code, and the method of {@code NativeCode} that is told that name first. */
     private static final Map<String, String> LOADING = Map.of(
@@ -197,7 +168,7 @@ public final class ClassRewriter {
                 && method.code().get().elementStream().anyMatch(element -> switch (element) {
                     case InvokeInstruction call ->
                         program || target(call) != null || isThreadConstructor(call) || loadsLibrary(call);
-                    case FieldInstruction field -> isOutput(field);
+                    case FieldInstruction field -> isStandardStream(field);
                     case BranchInstruction _ -> program;
                     case InvokeDynamicInstruction dynamic ->
                         dynamic.bootstrapArgs().stream()
@@ -220,12 +191,11 @@ public final class ClassRewriter {
                 && call.name().equalsString("<init>");
     }
 
-    /** Whether a program reads {@link System#out} or {@link System#err}. */
-    private boolean isOutput(FieldInstruction field) {
+    /** Whether a program reads {@link System#in}, {@link System#out} or {@link System#err}. */
+    private boolean isStandardStream(FieldInstruction field) {
         return program
                 && field.opcode() == Opcode.GETSTATIC
-                && field.owner().asInternalName().equals(SYSTEM)
-                && !field.name().equalsString("in");
+                && field.owner().asInternalName().equals(SYSTEM);
     }
 
     /** Whether a program loads native code, whose name is on the stack then. */
@@ -263,8 +233,8 @@ public final class ClassRewriter {
             case NewObjectInstruction creation
             when threads && creation.className().asInternalName().equals(THREAD) -> code.new_(PROGRAM_THREAD);
             case FieldInstruction field
-            when isOutput(field) ->
-                code.invokestatic(PROCESS, field.name().stringValue(), MethodTypeDesc.of(field.typeSymbol()));
+            when isStandardStream(field) ->
+                code.invokestatic(JVM_CALLS, field.name().stringValue(), MethodTypeDesc.of(field.typeSymbol()));
             case InvokeDynamicInstruction dynamic ->
                 code.invokedynamic(DynamicCallSiteDesc.of(
                         dynamic.bootstrapMethod(),

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Makes classes for {@code --patch-module} out of those of the JDK that runs. It applies the patches of all {@link Subjects} and the {@link ClassRewriter}, and
@@ -33,8 +34,16 @@ final class JdkPatcher {
     static final String BASE = "java.base";
 
     /** The modules whose classes run code of programs, read clocks, or wait. In others, only the classes that a patch names are changed. */
-    static final List<String> MODULES =
-            List.of(BASE, "java.net.http", "jdk.httpserver", "java.management", "java.naming");
+    static final List<String> MODULES = List.of(
+            BASE,
+            "java.net.http",
+            "jdk.httpserver",
+            "java.management",
+            "java.naming",
+            "java.rmi",
+            "java.security.sasl",
+            "java.security.jgss",
+            "jdk.naming.dns");
 
     private static final ClassDesc VIRTUAL_THREAD = ClassDesc.of("java.lang.VirtualThread");
     private static final String THREAD_PARENT = OwnClasses.HOOKS + "VirtualThreadParent";
@@ -121,15 +130,23 @@ final class JdkPatcher {
 
     /** Returns the classes of a module that may have to be patched. */
     private List<String> candidates(ModuleReference module, ModuleReader reader) throws IOException {
-        if (MODULES.contains(module.descriptor().name())) {
-            return reader.list()
-                    .filter(file -> file.endsWith(SUFFIX) && file.contains("/"))
-                    .map(file -> file.substring(0, file.length() - SUFFIX.length()))
-                    .toList();
-        }
         Set<String> packages = module.descriptor().packages();
-        return named.stream()
-                .filter(name -> packages.contains(ClassDesc.ofInternalName(name).packageName()))
+        Predicate<String> isHere = name ->
+                packages.contains(name.substring(0, name.lastIndexOf('/')).replace('/', '.'));
+        List<String> prefixes = MODULES.contains(module.descriptor().name())
+                ? List.of("")
+                : patches.stream()
+                        .flatMap(Patch::prefixes)
+                        .filter(isHere)
+                        .distinct()
+                        .toList();
+        if (prefixes.isEmpty()) {
+            return named.stream().filter(isHere).toList();
+        }
+        return reader.list()
+                .filter(file -> file.endsWith(SUFFIX) && file.contains("/"))
+                .map(file -> file.substring(0, file.length() - SUFFIX.length()))
+                .filter(name -> named.contains(name) || prefixes.stream().anyMatch(name::startsWith))
                 .toList();
     }
 
@@ -153,7 +170,7 @@ final class JdkPatcher {
                 bytes = patch.apply(classFile, name, bytes, members);
             }
         }
-        if (!rewritten || REAL_CLOCKS.contains(name)) {
+        if (!rewritten || !MODULES.contains(module) || REAL_CLOCKS.contains(name)) {
             return bytes;
         }
         missing.remove("new thread in " + name);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one subject changes in the classes of the JDK. Each change must find its place, or the JDK is refused.
  *
- * <p>A class is named as in {@code java/util/Random}. Calls and fields can also be replaced in {@code java/util/*}, which is that package and those below it,
+ * <p>A class is named as in {@code java/util/Random}. Calls and fields can also be replaced in {@code java/util/*}, which is all classes whose names begin so,
  * and in {@code *}, which is all of {@link JdkPatcher#MODULES}. A member is named as in {@code nanoTime}, {@code java/lang/System.nanoTime} or
  * {@code java/lang/System.nanoTime()J}.
  */
@@ -73,7 +73,8 @@ final class Patch {
     }
 
     /** @param how returns null if the class lacks what it changes */
-    private record ClassChange(String type, String description, Function<ClassModel, @Nullable ClassTransform> how) {}
+    private record ClassChange(
+            String type, String description, Function<ClassModel, ? extends @Nullable ClassTransform> how) {}
 
     /** Writes code in place of each call of a method. The code may contain the call. */
     void replaceCalls(String in, String method, BiConsumer<CodeBuilder, InvokeInstruction> how) {
@@ -153,6 +154,11 @@ final class Patch {
         add(new ClassChange(type, "class " + type, _ -> how));
     }
 
+    /** Changes a class in a way that depends on what it has. */
+    void rebuild(String type, Function<ClassModel, ClassTransform> how) {
+        add(new ClassChange(type, "class " + type, how));
+    }
+
     private void add(ClassChange change) {
         changes.add(change);
         missing.add(change.description());
@@ -163,6 +169,14 @@ final class Patch {
         return Stream.concat(
                 replacements.stream().map(Replacement::in).filter(in -> !in.endsWith("*")),
                 changes.stream().map(ClassChange::type));
+    }
+
+    /** Returns the beginnings of the names of classes in which something is replaced. */
+    Stream<String> prefixes() {
+        return replacements.stream()
+                .map(Replacement::in)
+                .filter(in -> in.endsWith("*") && in.contains("/"))
+                .map(in -> in.substring(0, in.length() - 1));
     }
 
     /** Returns the names of the methods and fields whose uses are replaced. A class that is not named and has none of them stays as it is. */

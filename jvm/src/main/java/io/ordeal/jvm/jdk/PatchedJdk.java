@@ -2,19 +2,23 @@ package io.ordeal.jvm.jdk;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.jvm.host.TemporaryFolders;
+import io.ordeal.jvm.host.UserCache;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleFinder;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JDK of this JVM with patched classes, on which programs can be simulated. They are made once, and kept in the user's cache.
@@ -25,19 +29,26 @@ public record PatchedJdk(Path folder) {
 
     private static final String OURS = "ordeal.";
 
+    private static @Nullable String fingerprint;
+
     /**
      * Returns the patched classes of this JVM's JDK, and makes them if need be, which takes some seconds.
      *
      * @throws IllegalStateException if programs cannot be simulated on this JDK
      */
     public static PatchedJdk ofThisJvm() {
-        Path folder = cache().resolve("jdk-" + Runtime.version() + "-" + fingerprint());
+        Path folder = UserCache.folder("the patched classes of the JDK")
+                .resolve("jdk-" + Runtime.version() + "-" + fingerprint());
         try {
             if (!Files.isDirectory(folder)) {
                 Files.createDirectories(folder.getParent());
                 Path made = Files.createTempDirectory(folder.getParent(), "new-jdk");
-                JdkPatcher.write(Subjects.patches(), made);
-                move(made, folder);
+                try {
+                    JdkPatcher.write(Subjects.patches(), made);
+                    move(made, folder);
+                } finally {
+                    TemporaryFolders.remove(made);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the patched classes of the JDK cannot be written to " + folder, e);
@@ -56,17 +67,15 @@ public record PatchedJdk(Path folder) {
         }
     }
 
-    /** Returns the folder for what is made once for all runs. */
-    public static Path cache() {
-        return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .filter(name -> !name.isBlank())
-                .map(Path::of)
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
-                .resolve("ordeal");
+    /** Tells apart the versions of the classes that decide what is patched, and how. */
+    private static synchronized String fingerprint() {
+        if (fingerprint == null) {
+            fingerprint = checksum();
+        }
+        return fingerprint;
     }
 
-    /** Tells apart the versions of the classes that decide what is patched, and how. */
-    private static String fingerprint() {
+    private static String checksum() {
         var sum = new CRC32();
         try {
             OwnClasses.in(OwnClasses.PATCHES).values().forEach(sum::update);
@@ -102,6 +111,23 @@ public record PatchedJdk(Path folder) {
                 .collect(joining(File.pathSeparator));
     }
 
+    /** Returns the options that open and export to the class path what this JVM does, be it by its options or by the manifest of its jar. */
+    private static List<String> openedPackages() {
+        Module classPath = new ClassLoader(null) {}.getUnnamedModule();
+        var options = new ArrayList<String>();
+        ModuleFinder jdk = ModuleFinder.ofSystem();
+        for (Module module : ModuleLayer.boot().modules()) {
+            for (String name : jdk.find(module.getName()).isPresent() ? module.getPackages() : Set.<String>of()) {
+                if (module.isOpen(name, classPath) && !module.isOpen(name)) {
+                    options.add("--add-opens=" + module.getName() + "/" + name + "=ALL-UNNAMED");
+                } else if (module.isExported(name, classPath) && !module.isExported(name)) {
+                    options.add("--add-exports=" + module.getName() + "/" + name + "=ALL-UNNAMED");
+                }
+            }
+        }
+        return options.stream().sorted().toList();
+    }
+
     private List<String> modules() {
         try (Stream<Path> modules = Files.list(folder)) {
             return modules.map(module -> module.getFileName().toString())
@@ -123,6 +149,7 @@ public record PatchedJdk(Path folder) {
             }
         }
         options.add("--add-exports=java.base/io.ordeal.jvm.hook=" + readers);
+        options.addAll(openedPackages());
         options.addAll(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
@@ -132,8 +159,6 @@ public record PatchedJdk(Path folder) {
                 // Each process loads its classes anew, and they have been verified when they were compiled.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
                 // The collector would decide when finalizers run.
                 "--finalization=disabled",
                 // Compiled code would throw exceptions without a message and a stack.
@@ -144,6 +169,7 @@ public record PatchedJdk(Path folder) {
                 "-Dio.netty.leakDetection.level=disabled",
                 // Native code would use the network of the machine.
                 "-Dio.netty.transport.noNative=true"));
+        options.addAll(SpeedOptions.ALL);
         return options;
     }
 }

@@ -17,14 +17,18 @@ final class Subjects {
         all.add(CleanerPatch::declare);
         all.add(Subjects::files);
         all.add(FolderPatch::declare);
+        all.add(FigurePatch::declare);
         all.add(InterfacePatch::declare);
         all.add(OutsidePatch::declare);
+        all.add(PathPatch::declare);
         all.add(RandomPatch::declare);
         all.add(EntropyPatch::declare);
         all.add(ReferencePatch::declare);
         all.add(ReflectionPatch::declare);
+        all.add(SettingPatch::declare);
         all.add(SocketPatch::declare);
         all.add(SharedCodePatch::declare);
+        all.add(SystemPatch::declare);
         all.add(ThreadPatch::declare);
         return all.stream().map(Subjects::declared).toList();
     }

@@ -92,7 +92,7 @@ final class ThreadPatch {
                         code.pop().invokestatic(ClassDesc.ofInternalName(THREAD), "currentThread", call.typeSymbol()));
         for (String field : List.of("common", "ASYNC_POOL")) {
             patch.replaceAccesses(
-                    CONCURRENT + "*",
+                    "*",
                     field,
                     access -> access.opcode() == Opcode.GETSTATIC,
                     (code, read) -> machine(

@@ -1,6 +1,10 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.JdkInternals;
+import io.ordeal.jvm.hook.ProcessState;
 import io.ordeal.jvm.hook.ProgramThread;
+import io.ordeal.jvm.hook.RunningProcess;
+import io.ordeal.jvm.hook.ScheduledThread;
 import io.ordeal.jvm.statics.ProcessStatics;
 import java.io.File;
 import java.io.FileOutputStream;
@@ -9,32 +13,30 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
-import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A process on a host. Threads that its threads start belong to it, too: for them, it is the scheduler of virtual threads, although the simulation schedules
  * all of them.
  */
-public final class SimulatedProcess implements Executor {
+public final class SimulatedProcess implements RunningProcess {
 
-    private static final int COMMON_POOL = 3;
+    /** The kernel keeps only these bits of an exit status. */
+    private static final int STATUS_BITS = 0xFF;
 
     private final String host;
-    private final Properties properties = new Properties();
+    private final ProcessState state;
     private final PrintStream output;
     private final FileOutputStream log;
 
@@ -44,7 +46,6 @@ public final class SimulatedProcess implements Executor {
     /** Its threads that have begun and not ended, by their numbers. */
     private final Map<Long, Thread> alive = new ConcurrentSkipListMap<>();
 
-    private final List<Driver> drivers = new ArrayList<>();
     private final List<Thread> hooks = new ArrayList<>();
     private final SequencedSet<String> deletedOnExit = new LinkedHashSet<>();
     private final BitSet openedPorts = new BitSet();
@@ -55,8 +56,6 @@ public final class SimulatedProcess implements Executor {
     private final List<Slice> stopped = new ArrayList<>();
 
     private @Nullable ForkJoinPool commonPool;
-    private @Nullable MBeanServer beans;
-    private Thread.@Nullable UncaughtExceptionHandler uncaught;
 
     /** How many threads that are no daemons have begun and not ended. */
     private int threads;
@@ -97,7 +96,8 @@ public final class SimulatedProcess implements Executor {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        properties.putAll(System.getProperties());
+        long now = ProgramSimulation.current().now();
+        this.state = new ProcessState(output, clock.millis(now), clock.nanos(now));
     }
 
     /** Returns the name of the host. */
@@ -115,9 +115,14 @@ public final class SimulatedProcess implements Executor {
         return clock;
     }
 
+    @Override
+    public ProcessState state() {
+        return state;
+    }
+
     /** Returns the system properties that its code sees. */
     public Properties properties() {
-        return properties;
+        return state.properties();
     }
 
     /** Returns where its output goes. */
@@ -173,17 +178,8 @@ public final class SimulatedProcess implements Executor {
     ForkJoinPool commonPool() {
         ForkJoinPool own = commonPool;
         if (own == null) {
-            own = new ForkJoinPool(COMMON_POOL);
+            own = JdkInternals.newCommonPool();
             commonPool = own;
-        }
-        return own;
-    }
-
-    MBeanServer beans() {
-        MBeanServer own = beans;
-        if (own == null) {
-            own = MBeanServerFactory.newMBeanServer();
-            beans = own;
         }
         return own;
     }
@@ -193,16 +189,45 @@ public final class SimulatedProcess implements Executor {
         locks.add(release);
     }
 
-    /** Returns its JDBC drivers. */
-    List<Driver> drivers() {
-        return drivers;
+    @Override
+    public void exit(int with) {
+        ProgramSimulation.current().exit(this, with & STATUS_BITS);
+        ProcessCalls.waitForEver();
     }
 
-    List<Thread> hooks() {
-        return hooks;
+    @Override
+    public void halt(int with) {
+        exits(with & STATUS_BITS);
+        ProgramSimulation.current().kill(this);
+        ProcessCalls.waitForEver();
     }
 
-    void deleteOnExit(String path) {
+    @Override
+    public void addShutdownHook(Thread hook) {
+        requireNotExiting();
+        if (hook.isAlive()) {
+            throw new IllegalArgumentException("Hook already running");
+        }
+        if (hooks.contains(hook)) {
+            throw new IllegalArgumentException("Hook previously registered");
+        }
+        hooks.add(hook);
+    }
+
+    @Override
+    public boolean removeShutdownHook(Thread hook) {
+        requireNotExiting();
+        return hooks.remove(Objects.requireNonNull(hook));
+    }
+
+    private void requireNotExiting() {
+        if (exiting) {
+            throw new IllegalStateException("Shutdown in progress");
+        }
+    }
+
+    @Override
+    public void deleteOnExit(String path) {
         deletedOnExit.add(path);
     }
 
@@ -213,34 +238,33 @@ public final class SimulatedProcess implements Executor {
 
     /** Runs its shutdown hooks, and waits for them. Then it deletes the files that are marked for it, last first, as the JVM does. */
     void runHooks() {
-        hooks.stream().filter(hook -> hook.getState() == Thread.State.NEW).forEach(Thread::start);
-        try {
-            for (Thread hook : hooks) {
-                hook.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        List<Thread> started = hooks.stream()
+                .filter(hook -> hook.getState() == Thread.State.NEW)
+                // A hook of the JDK itself would be a thread of the machine.
+                .map(hook -> hook instanceof ScheduledThread ? hook : new ProgramThread(hook, hook.getName()))
+                .toList();
+        started.forEach(Thread::start);
+        started.forEach(SimulatedProcess::awaitEnd);
         for (String path : List.copyOf(deletedOnExit).reversed()) {
             var _ = new File(path).delete();
         }
     }
 
-    /** Handles what no thread catches, unless the thread has a handler of its own. */
-    void setUncaughtExceptionHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
-        uncaught = handler;
+    @SuppressWarnings("ThreadJoinLoop") // The interrupt is not kept.
+    private static void awaitEnd(Thread thread) {
+        while (true) {
+            try {
+                thread.join();
+                return;
+            } catch (InterruptedException e) {
+                // The JVM ignores it, too.
+            }
+        }
     }
 
     /** Handles what a thread has thrown and not caught. */
     void uncaught(Thread thread, Throwable thrown) {
-        Thread.UncaughtExceptionHandler own = thread.getUncaughtExceptionHandler();
-        Thread.UncaughtExceptionHandler handler = own == null || own instanceof ThreadGroup ? uncaught : own;
-        if (handler == null) {
-            output.print("Exception in thread \"" + thread.getName() + "\" ");
-            thrown.printStackTrace(output);
-        } else {
-            handler.uncaughtException(thread, thrown);
-        }
+        Objects.requireNonNull(thread.getUncaughtExceptionHandler()).uncaughtException(thread, thrown);
     }
 
     void begun(ProgramThread thread) {
