@@ -187,8 +187,21 @@ final class JdkPatcher {
         for (var hook : OwnClasses.in(OwnClasses.HOOKS).entrySet()) {
             ClassModel model = classFile.parse(hook.getValue());
             boolean isThread = model.superclass().orElseThrow().name().equalsString(THREAD_PARENT);
-            write(BASE, hook.getKey(), isThread ? extendVirtualThread(model) : hook.getValue());
+            write(BASE, hook.getKey(), isThread ? extendVirtualThread(model) : seeVirtualThreads(model));
         }
+    }
+
+    /** Like the JDK's own classes, hooks see every thread of a program as virtual, whatever {@link Thread#isVirtual} tells programs. */
+    private byte[] seeVirtualThreads(ClassModel model) {
+        return classFile.transformClass(model, ClassTransform.transformingMethodBodies((code, element) -> {
+            if (element instanceof InvokeInstruction call
+                    && call.owner().asInternalName().equals("java/lang/Thread")
+                    && call.name().equalsString("isVirtual")) {
+                code.instanceOf(VIRTUAL_THREAD);
+            } else {
+                code.with(element);
+            }
+        }));
     }
 
     private byte[] extendVirtualThread(ClassModel model) {
