@@ -22,9 +22,7 @@ public interface ForkedRun extends AutoCloseable {
     Optional<Finding> repeat();
 
     /** Performs the plan at least twice in new JVMs. Returns what the runs did where they first differ; empty if they do not. */
-    default Optional<String> whyRunsDiffer() throws IOException {
-        return Optional.empty();
-    }
+    Optional<String> whyRunsDiffer() throws IOException;
 
     @Override
     void close();

@@ -129,6 +129,7 @@ final class ReplayCommand extends Subcommand {
         if (!versions.isEmpty()) {
             out().println(versions);
         } else if (!same) {
+            ReplayDifference.explain(again, out());
             out().println("a simulated run must replay exactly: either the first one was cut short, or this is a bug");
             return again.verdict() == Verdict.INVALID ? code : CommandException.BROKEN;
         }
@@ -179,6 +180,9 @@ final class ReplayCommand extends Subcommand {
                                 ? "same history, byte for byte: " + Files.size(now) + " bytes"
                                 : "DIFFERENT HISTORY from byte " + difference + ": " + before.history() + " and "
                                         + now);
+        if (difference >= 0) {
+            ReplayDifference.show(before, again, difference, out());
+        }
         return difference < 0;
     }
 }

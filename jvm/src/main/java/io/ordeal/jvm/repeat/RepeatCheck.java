@@ -120,6 +120,11 @@ public final class RepeatCheck {
         boolean fails = one.recording().failed() || other.recording().failed();
         progress.accept(
                 "seed %s %s%s".formatted(seed, repeats ? "repeats" : "does not repeat", fails ? ", and fails" : ""));
+        difference
+                .filter(Difference::changesCourse)
+                .map(Difference::text)
+                .flatMap(text -> text.lines().findFirst())
+                .ifPresent(progress);
         if (fails) {
             failing.add(seed);
         }
@@ -148,6 +153,8 @@ public final class RepeatCheck {
                         line,
                         which,
                         shown.seed(),
-                        Investigation.explain(run, shown.seed(), shown.difference(), shown.before()));
+                        differing.isEmpty()
+                                ? shown.difference().text()
+                                : Investigation.explain(run, shown.seed(), shown.difference(), shown.before()));
     }
 }
