@@ -6,6 +6,7 @@ import io.ordeal.jvm.decision.Decision;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
 import io.ordeal.jvm.disk.FileDescription;
+import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.ThreadStacks;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.io.IOException;
@@ -175,7 +176,7 @@ public final class Decisions {
         bytes += what instanceof Activity.Output output ? output.bytes().length : 0;
         boolean watched = isWatched(mark);
         if (watched || (count < DETAILED && bytes < DETAILED_BYTES)) {
-            Thread own = thread != null && thread.isVirtual() ? thread : null;
+            Thread own = thread instanceof ProgramThread || (thread != null && thread.isVirtual()) ? thread : null;
             List<StackTraceElement> stack = !watched ? null : own == null ? List.of() : List.of(ThreadStacks.of(own));
             notes.add(new Note(count, now, host, own == null ? null : own.getName(), what, stack));
         }
