@@ -84,12 +84,14 @@ public final class ProgramSimulation implements Simulator {
         boundary.install();
         SimulatedProcess process = process(host);
         provideNetwork(host);
+        HiddenInputs.begin(seeds.ofThread(0));
         Machine.install(this);
         try {
             scheduler.run(process, program);
             disk.close();
         } finally {
             Machine.install(null);
+            HiddenInputs.end(decisions);
             current = null;
         }
     }

@@ -152,6 +152,7 @@ final class Scheduler {
 
     private void run(Slice slice) {
         watchdog.passed(now, ++slices).ifPresent(this::giveUp);
+        HiddenInputs.beforeSlice(slices);
         readings = 0;
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
