@@ -15,8 +15,22 @@ public class ProgramThread extends VirtualThreadParent {
 
     private final @Nullable Runnable target;
 
-    /** Read and written by the patched methods of {@link Thread}, which know no virtual thread that is no daemon. */
+    // The methods of Thread ignore these attributes for virtual threads. PlatformThreads uses them.
+    final ThreadGroup group;
+    int priority;
     public boolean daemon;
+
+    /** Whether {@link java.util.concurrent.locks.LockSupport#park} returns at once. */
+    boolean permit;
+
+    /** Whether it is blocked in a simulated system call. */
+    boolean inSystemCall;
+
+    /** The object whose {@code wait} it has called last. The JVM does not always know that for a virtual thread. */
+    public @Nullable Object lastAwaited;
+
+    /** Whether its code has ended. */
+    boolean ended;
 
     /** Whether the simulator has seen it. */
     public boolean known;
@@ -29,72 +43,94 @@ public class ProgramThread extends VirtualThreadParent {
         @SuppressWarnings("DoNotCall") // This is the thread's own run.
         public void run() {
             ProgramThread self = Objects.requireNonNull(thread);
-            Throwable thrown = null;
             try {
                 self.run();
             } catch (Throwable e) {
-                thrown = e;
+                PlatformThreads.dispatchUncaughtException(self, e);
             }
-            Machine.ended(self, thrown);
+            // No other thread runs from here until this one has terminated.
+            synchronized (self) {
+                self.ended = true;
+                ThreadFamily.current().remove(self);
+                Machine.ended(self, null);
+                self.notifyAll();
+            }
         }
     }
 
-    /** @param process to which it belongs; without one, to that of the thread that creates it */
-    public ProgramThread(@Nullable Executor process, @Nullable String name, @Nullable Runnable target) {
-        this(process, name, 0, target, new Body());
+    /** Makes a thread of a process that inherits nothing from the current one, like the main thread of a JVM. */
+    public ProgramThread(RunningProcess process, String name, Runnable target) {
+        this(process, ThreadFamily.of(process).mainGroup, name, NO_INHERIT_THREAD_LOCALS, target, new Body());
+        priority = NORM_PRIORITY;
+        daemon = false;
     }
 
     private ProgramThread(
             @Nullable Executor process,
+            @Nullable ThreadGroup group,
             @Nullable String name,
             int characteristics,
             @Nullable Runnable target,
             Body body) {
-        super(process, name == null ? Machine.nextThreadName() : name, characteristics, body);
+        super(process, name == null ? ThreadFamily.current().nextName() : name, characteristics, body);
+        Thread parent = Thread.currentThread();
         body.thread = this;
         this.target = target;
-        this.daemon = Thread.currentThread() instanceof ProgramThread parent && parent.daemon;
+        this.group = group == null ? parent.getThreadGroup() : group;
+        this.priority = Math.min(parent.getPriority(), this.group.getMaxPriority());
+        this.daemon = parent.isDaemon();
     }
 
     public ProgramThread() {
-        this((Executor) null, null, null);
+        this((Runnable) null);
     }
 
-    public ProgramThread(Runnable task) {
-        this((Executor) null, null, task);
+    public ProgramThread(@Nullable Runnable task) {
+        this((ThreadGroup) null, task);
     }
 
-    public ProgramThread(ThreadGroup group, Runnable task) {
-        this((Executor) null, null, task);
+    public ProgramThread(@Nullable ThreadGroup group, @Nullable Runnable task) {
+        this(group, null, 0, task, 0);
     }
 
     public ProgramThread(String name) {
-        this((Executor) null, name, null);
+        this(null, null, name, 0);
     }
 
     public ProgramThread(ThreadGroup group, String name) {
-        this((Executor) null, name, null);
+        this(group, null, name, 0);
     }
 
     public ProgramThread(Runnable task, String name) {
-        this((Executor) null, name, task);
+        this(null, task, name, 0);
     }
 
     public ProgramThread(ThreadGroup group, Runnable task, String name) {
-        this((Executor) null, name, task);
+        this(group, task, name, 0);
     }
 
-    public ProgramThread(ThreadGroup group, Runnable task, String name, long stackSize) {
-        this((Executor) null, name, task);
+    public ProgramThread(@Nullable ThreadGroup group, @Nullable Runnable task, String name, long stackSize) {
+        this(group, task, name, stackSize, true);
     }
 
-    public ProgramThread(ThreadGroup group, Runnable task, String name, long stackSize, boolean inheritThreadLocals) {
-        this(null, name, inheritThreadLocals ? 0 : NO_INHERIT_THREAD_LOCALS, task, new Body());
+    public ProgramThread(
+            @Nullable ThreadGroup group, @Nullable Runnable task, String name, long stackSize, boolean inherits) {
+        this(
+                group,
+                Objects.requireNonNull(name, "'name' is null"),
+                inherits ? 0 : NO_INHERIT_THREAD_LOCALS,
+                task,
+                stackSize);
     }
 
     /** The constructor that builders and factories of the JDK use. */
-    public ProgramThread(ThreadGroup group, @Nullable String name, int characteristics, Runnable task, long stackSize) {
-        this(null, name, characteristics, task, new Body());
+    public ProgramThread(
+            @Nullable ThreadGroup group,
+            @Nullable String name,
+            int characteristics,
+            @Nullable Runnable task,
+            long stackSize) {
+        this(null, group, name, characteristics, task, new Body());
     }
 
     @Override
@@ -106,7 +142,14 @@ public class ProgramThread extends VirtualThreadParent {
     }
 
     @Override
+    public State getState() {
+        return inSystemCall ? State.RUNNABLE : super.getState();
+    }
+
+    @Override
     public String toString() {
-        return "Thread[#" + threadId() + "," + getName() + "]";
+        ThreadGroup own = getThreadGroup();
+        return "Thread[#" + threadId() + "," + getName() + "," + priority + "," + (own == null ? "" : own.getName())
+                + "]";
     }
 }

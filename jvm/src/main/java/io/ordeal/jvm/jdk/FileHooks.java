@@ -2,7 +2,6 @@ package io.ordeal.jvm.jdk;
 
 import io.ordeal.jvm.hook.FileCalls;
 import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
@@ -14,9 +13,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Finds the calls in the JDK that reach the file system, and lets the threads of programs call {@link FileCalls} instead. */
@@ -57,18 +53,15 @@ final class FileHooks {
             Map.entry("sun/nio/fs/UnixFileSystem", List.of("bufferedCopy0")),
             Map.entry("sun/nio/ch/FileLockTable", List.of("add")));
 
-    /** What certain methods do first, by class, and by name and type of the method. */
-    static final Map<String, Map<String, Consumer<CodeBuilder>>> STARTS = Map.of(
-            "sun/nio/ch/SimpleAsynchronousFileChannelImpl",
-            Map.of(
-                    "open(Ljava/io/FileDescriptor;Ljava/lang/String;ZZLsun/nio/ch/ThreadPool;)Ljava/nio/channels/AsynchronousFileChannel;",
-                    FileHooks::useThreadsOfProcess));
+    private FileHooks() {}
 
-    /** Methods to replace of which no call was found yet. */
-    private final Set<String> missing = new TreeSet<>();
-
-    FileHooks() {
-        REPLACED.forEach((owner, names) -> names.forEach(name -> missing.add(owner + "." + name)));
+    static void declare(Patch patch) {
+        REPLACED.forEach((owner, names) -> names.forEach(
+                name -> patch.replaceCalls("*", owner + "." + name, FileHooks::concerns, FileHooks::replace)));
+        patch.atStart(
+                "sun/nio/ch/SimpleAsynchronousFileChannelImpl",
+                "open(Ljava/io/FileDescriptor;Ljava/lang/String;ZZLsun/nio/ch/ThreadPool;)Ljava/nio/channels/AsynchronousFileChannel;",
+                FileHooks::useThreadsOfProcess);
     }
 
     /** An asynchronous channel without a pool would use threads of the machine. */
@@ -77,7 +70,7 @@ final class FileHooks {
         code.aload(4)
                 .ifThen(
                         Opcode.IFNULL,
-                        noPool -> JdkPatcher.hook(noPool, "isSimulated", "()Z")
+                        noPool -> Patch.machine(noPool, "isSimulated", "()Z")
                                 .ifThen(simulated -> simulated
                                         .invokestatic(
                                                 ClassDesc.of("java.util.concurrent.Executors"),
@@ -91,12 +84,9 @@ final class FileHooks {
                                         .astore(4)));
     }
 
-    /** Returns whether an instruction is a call to replace. */
-    static boolean concerns(CodeElement element) {
-        return element instanceof InvokeInstruction call
-                && REPLACED.getOrDefault(call.owner().asInternalName(), List.of())
-                        .contains(call.name().stringValue())
-                && replacements(call).findAny().isPresent();
+    /** Returns whether a call is the one to replace among those of its name. */
+    private static boolean concerns(InvokeInstruction call) {
+        return replacements(call).findAny().isPresent();
     }
 
     /** Returns the method of {@link FileCalls} that takes the arguments of a call, if there is one. */
@@ -121,12 +111,10 @@ final class FileHooks {
     }
 
     /** Writes code in place of such a call. */
-    void replace(CodeBuilder code, CodeElement element) {
-        var call = (InvokeInstruction) element;
+    private static void replace(CodeBuilder code, InvokeInstruction call) {
         String name = call.name().stringValue();
-        missing.remove(call.owner().asInternalName() + "." + name);
         Kind kind = call.opcode() == Opcode.INVOKESTATIC ? Kind.STATIC : Kind.VIRTUAL;
-        JdkPatcher.hook(code, "simulatesFiles", "()Z")
+        Patch.machine(code, "simulatesFiles", "()Z")
                 .ifThenElse(
                         simulated -> simulated
                                 .loadConstant(MethodHandleDesc.ofMethod(
@@ -136,14 +124,5 @@ final class FileHooks {
                                         name,
                                         replacements(call).findAny().orElseThrow()),
                         real -> real.with(call));
-    }
-
-    /** @throws IllegalStateException if this JDK writes files in other ways, which the disks would not see */
-    void requireAllReplaced() {
-        if (!missing.isEmpty()) {
-            throw new IllegalStateException(
-                    "programs can only be simulated on Java 25 for Linux; Java %s for %s has no %s"
-                            .formatted(Runtime.version(), System.getProperty("os.name"), String.join(", ", missing)));
-        }
     }
 }

@@ -15,9 +15,9 @@ final class Subjects {
         all.add(AddressCachePatch::declare);
         all.add(ChannelPatch::declare);
         all.add(CleanerPatch::declare);
-        all.add(Subjects::files);
         all.add(FolderPatch::declare);
         all.add(FigurePatch::declare);
+        all.add(FileHooks::declare);
         all.add(InterfacePatch::declare);
         all.add(OutsidePatch::declare);
         all.add(PathPatch::declare);
@@ -30,6 +30,9 @@ final class Subjects {
         all.add(SharedCodePatch::declare);
         all.add(SystemPatch::declare);
         all.add(ThreadPatch::declare);
+        all.add(
+                PlatformThreadPatch
+                        ::declare); // It comes last, because it replaces all calls of isVirtual that are left.
         return all.stream().map(Subjects::declared).toList();
     }
 
@@ -37,19 +40,5 @@ final class Subjects {
         var patch = new Patch();
         subject.accept(patch);
         return patch;
-    }
-
-    private static void files(Patch patch) {
-        var files = new FileHooks();
-        String names = "sync0 close0 open0 write writeBytes write0 writeBytes0 setLength0 createFileExclusively0"
-                + " createDirectory0 delete0 rename0 force0 pwrite0 writev0 truncate0 map0 transferTo0 transferFrom0"
-                + " openat0 mkdir0 link0 symlink0 unlink0 unlinkat0 rmdir0 renameat0 directCopy0 bufferedCopy0"
-                + " sun/nio/ch/FileLockTable.add";
-        for (String name :
-                names.replace(" write ", " java/io/FileOutputStream.write ").split(" ", -1)) {
-            patch.replaceCalls("*", name, FileHooks::concerns, files::replace);
-        }
-        FileHooks.STARTS.forEach(
-                (type, starts) -> starts.forEach((method, start) -> patch.atStart(type, method, start)));
     }
 }

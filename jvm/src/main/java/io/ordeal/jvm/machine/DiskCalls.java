@@ -179,10 +179,15 @@ final class DiskCalls implements Disks {
             return call.run();
         }
         tell("deletes", place.get());
-        return atPoint(
-                CrashPoint.Call.DELETE,
-                place.filter(DiskCalls::exists),
-                () -> disk(place.get()).delete(place.get().path, call));
+        return atPoint(CrashPoint.Call.DELETE, place.filter(DiskCalls::exists), () -> delete(place.get(), call));
+    }
+
+    private long delete(Place place, Call call) throws Throwable {
+        long done = disk(place).delete(place.path, call);
+        if (done != 0) {
+            FileTimes.nameChanged(place.path, millis());
+        }
+        return done;
     }
 
     @Override
@@ -206,6 +211,10 @@ final class DiskCalls implements Disks {
 
     private long rename(Place from, Place to, Call call) throws Throwable {
         long done = disk(from).rename(from.path, to.path, call);
+        if (done != 0) {
+            FileTimes.nameChanged(from.path, millis());
+            FileTimes.nameChanged(to.path, millis());
+        }
         Stream.concat(descriptors.values().stream(), mappings.values().stream().map(Mapping::descriptor))
                 .filter(open -> done != 0 && open.present.path.startsWith(from.path))
                 .forEach(open ->

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.Machine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -25,9 +26,7 @@ final class ProcessOutput extends OutputStream {
     }
 
     private PrintStream target() {
-        return Thread.currentThread().isVirtual() && ProgramSimulation.isRunning()
-                ? ProgramSimulation.current().running().output()
-                : real;
+        return Machine.isSimulated() ? ProgramSimulation.current().running().output() : real;
     }
 
     @Override

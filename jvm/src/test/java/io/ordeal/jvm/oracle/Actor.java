@@ -5,8 +5,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A further thread of a program. It performs one step at a time, and that step may block while the program goes on. */
@@ -41,11 +43,10 @@ final class Actor {
         }
     }
 
-    Actor(String name, boolean virtual) {
+    /** @param factory makes its thread, and does not start it */
+    Actor(String name, ThreadFactory factory) {
         this.name = name;
-        Thread.Builder builder =
-                virtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
-        thread = builder.name(name).unstarted(() -> serveWhile(() -> true));
+        thread = factory.newThread(this::serve);
     }
 
     Thread thread() {
@@ -55,6 +56,16 @@ final class Actor {
     /** Whether it has begun a step that the program has not finished. */
     boolean isBusy() {
         return call != null;
+    }
+
+    /** Whether the thread of a busy actor has reached its step. */
+    boolean hasBegun() {
+        return current().begun;
+    }
+
+    /** Whether the step of a busy actor has its result. */
+    boolean hasEnded() {
+        return current().result != null;
     }
 
     /** Returns a step that lets this thread perform one that does not block for good. */
@@ -68,11 +79,11 @@ final class Actor {
     /** Returns a step that lets this thread begin one that is certain to block. It ends when the thread has blocked. */
     Step begin(Step step) {
         return Step.of(name + " begins: " + step.text(), () -> {
-            Call begun = order(step);
-            if (!await(() -> begun.begun && (isBlocked() || begun.result != null))) {
+            order(step);
+            if (!await(() -> hasBegun() && (isBlocked() || hasEnded()))) {
                 return HANGS;
             }
-            return begun.result == null ? WAITS : result();
+            return hasEnded() ? result() : WAITS;
         });
     }
 
@@ -114,17 +125,16 @@ final class Actor {
         return Objects.requireNonNull(call, "no step was begun");
     }
 
-    private Call order(Step step) {
+    /** Lets it begin a step, and does not wait. */
+    void order(Step step) {
         if (isBusy()) {
             throw new IllegalStateException(name + " is busy");
         }
-        var next = new Call(step);
-        call = next;
+        call = new Call(step);
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
         }
         orders.release();
-        return next;
     }
 
     private boolean isBlocked() {
@@ -132,12 +142,13 @@ final class Actor {
             return true;
         }
         StackTraceElement[] stack = thread.getStackTrace();
-        return stack.length > 0 && stack[0].isNativeMethod() && BLOCKING.contains(stack[0].getMethodName());
+        return (stack.length > 0 && stack[0].isNativeMethod() && BLOCKING.contains(stack[0].getMethodName()))
+                || Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith(".hook.Parking"));
     }
 
     /** Performs steps. An interrupt between two steps is kept for the next. */
-    private void serveWhile(BooleanSupplier condition) {
-        while (condition.getAsBoolean() && !dismissed) {
+    private void serve() {
+        while (!dismissed) {
             orders.acquireUninterruptibly();
             if (!dismissed) {
                 Call next = current();

@@ -18,6 +18,10 @@ record Comparison(Script script, List<String> real, List<String> simulated) {
         return !real.isEmpty() && real.getLast().endsWith(Actor.HANGS);
     }
 
+    boolean endsSimulation() {
+        return !simulated.isEmpty() && simulated.getLast().startsWith(SimulatedJdk.FAILS);
+    }
+
     boolean isAllowed() {
         return !real.equals(simulated) && AllowedDifference.allows(line(simulated, same()));
     }

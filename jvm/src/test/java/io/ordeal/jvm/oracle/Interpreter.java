@@ -62,7 +62,7 @@ public final class Interpreter {
                 String start = seed + " " + step.text() + ARROW;
                 int index = trace.size();
                 trace.add(start + Actor.HANGS);
-                String line = start + step.perform().replace('\n', ' ');
+                String line = start + step.perform().replaceAll("\\R", " ");
                 trace.set(index, line);
                 if (line.endsWith(Actor.HANGS) || trace.size() >= STEPS) {
                     return;

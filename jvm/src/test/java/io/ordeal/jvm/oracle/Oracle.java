@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Runs programs on the JDK of this JVM and in the simulation, and compares them. */
 final class Oracle implements AutoCloseable {
@@ -21,24 +23,32 @@ final class Oracle implements AutoCloseable {
     /** How often the real JDK has to repeat its trace before a difference counts. */
     private static final int CONFIRMATIONS = 2;
 
+    /** After so many programs that hang or end the simulation, the rest is left out, because each of those takes long. */
+    private static final int MOST_BROKEN = 5;
+
     private final Path folder;
-    private final SimulatedJdk simulated;
+    private final AtomicInteger broken = new AtomicInteger();
+    private final List<SimulatedJdk> simulated;
     private final AtomicInteger runs = new AtomicInteger();
     private final List<Comparison> unsteady = new CopyOnWriteArrayList<>();
 
-    Oracle(Path folder) {
+    /** @param jvms how many simulations run at once */
+    Oracle(Path folder, int jvms) {
         this.folder = folder;
-        this.simulated = new SimulatedJdk(folder);
+        this.simulated = IntStream.range(0, jvms)
+                .mapToObj(i -> new SimulatedJdk(folder.resolve("jvm-" + i)))
+                .toList();
     }
 
     List<Comparison> compare(List<Script> scripts) throws InterruptedException, ExecutionException {
-        List<Callable<Comparison>> tasks = scripts.stream()
-                .<Callable<Comparison>>map(script -> () -> confirmed(script))
+        List<Callable<Optional<Comparison>>> tasks = scripts.stream()
+                .<Callable<Optional<Comparison>>>map(
+                        script -> () -> broken.get() < MOST_BROKEN ? Optional.of(confirmed(script)) : Optional.empty())
                 .toList();
         var all = new ArrayList<Comparison>();
         try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
-            for (Future<Comparison> each : pool.invokeAll(tasks)) {
-                all.add(each.get());
+            for (Future<Optional<Comparison>> each : pool.invokeAll(tasks)) {
+                each.get().ifPresent(all::add);
             }
         }
         return all;
@@ -51,12 +61,15 @@ final class Oracle implements AutoCloseable {
 
     private Comparison confirmed(Script script) throws IOException, InterruptedException {
         Comparison first = compare(script);
-        for (int i = 0; i < CONFIRMATIONS && first.fails(); i++) {
+        for (int i = 0; i < CONFIRMATIONS && first.fails() && !first.endsSimulation(); i++) {
             Comparison again = compare(script);
             if (!again.fails()) {
                 unsteady.add(first);
                 return again;
             }
+        }
+        if (first.hangs() || first.endsSimulation()) {
+            broken.incrementAndGet();
         }
         return first;
     }
@@ -69,7 +82,8 @@ final class Oracle implements AutoCloseable {
                 .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))
                 .filter(seed -> seed != 0)
                 .toList());
-        return new Comparison(performed, real, simulated.run(performed));
+        SimulatedJdk jvm = simulated.get(Math.floorMod(script.seed(), simulated.size()));
+        return new Comparison(performed, real, jvm.run(performed));
     }
 
     /** Removes steps for as long as the program fails in the same way. */
@@ -92,6 +106,6 @@ final class Oracle implements AutoCloseable {
 
     @Override
     public void close() {
-        simulated.close();
+        simulated.forEach(SimulatedJdk::close);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -26,13 +27,17 @@ class RealJdkTest {
                 .split(",", -1));
         assertThat(Subjects.names()).as("the subjects").containsAll(subjects);
         long first = Long.getLong("ordeal.seed", 1);
-        try (var oracle = new Oracle(folder)) {
+        int jvms = Math.clamp(PROGRAMS / 1000, 1, Runtime.getRuntime().availableProcessors());
+        try (var oracle = new Oracle(folder, jvms)) {
             List<Comparison> all = oracle.compare(LongStream.range(first, first + PROGRAMS)
                     .mapToObj(seed -> Script.draw(seed, subjects))
                     .toList());
             summarize(all, oracle.unsteady());
             var kinds = new LinkedHashMap<String, Comparison>();
-            all.stream().filter(Comparison::fails).forEach(each -> kinds.putIfAbsent(each.kind(), each));
+            all.stream()
+                    .filter(Comparison::fails)
+                    .sorted(Comparator.comparing(each -> !each.hangs()))
+                    .forEach(each -> kinds.putIfAbsent(each.kind(), each));
             var report = new StringBuilder();
             for (Comparison failure : kinds.values().stream().limit(KINDS_SHOWN).toList()) {
                 report.append('\n').append(oracle.shrink(failure).describe());

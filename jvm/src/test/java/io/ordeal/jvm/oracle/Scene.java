@@ -3,6 +3,7 @@ package io.ordeal.jvm.oracle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 
 /** What one run of a program gives its subjects. */
 final class Scene {
@@ -21,15 +22,18 @@ final class Scene {
 
     /** Returns a new platform thread, named {@code t1}, {@code t2} and so on. It starts with its first step. */
     Actor platformThread() {
-        return add(new Actor("t" + (actors.size() + 1), false));
+        String name = "t" + (actors.size() + 1);
+        return thread(name, Thread.ofPlatform().daemon().name(name).factory());
     }
 
     /** Returns a new virtual thread, whose name starts with {@code v}. */
     Actor virtualThread() {
-        return add(new Actor("v" + (actors.size() + 1), true));
+        String name = "v" + (actors.size() + 1);
+        return thread(name, Thread.ofVirtual().name(name).factory());
     }
 
-    private Actor add(Actor actor) {
+    Actor thread(String name, ThreadFactory factory) {
+        var actor = new Actor(name, factory);
         actors.add(actor);
         return actor;
     }

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.oracle;
 
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -16,11 +17,14 @@ record Script(long seed, List<String> subjects, List<Long> steps) {
     /** Enough seeds for {@link Interpreter#STEPS} steps, although many do not fit. */
     private static final int DRAWS = 400;
 
-    /** Draws a program. One in four mixes two subjects. */
+    /** Draws a program. One in four mixes two subjects. Few are about exits, because each of those needs a JVM. */
     static Script draw(long seed, List<String> subjects) {
         var dice = new Dice(seed);
-        String first = dice.among(subjects);
-        String second = dice.oneIn(4) ? dice.among(subjects) : first;
+        List<String> allowed = seed % 7 == 0 || subjects.size() == 1
+                ? subjects
+                : subjects.stream().filter(not(ExitSubject.NAME::equals)).toList();
+        String first = dice.among(allowed);
+        String second = dice.oneIn(4) ? dice.among(allowed) : first;
         return new Script(
                 seed,
                 Stream.of(first, second).distinct().toList(),

@@ -10,6 +10,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** Simulates programs, one after the other, in a JVM with the patched JDK. */
 final class SimulatedJdk implements AutoCloseable {
 
+    static final String FAILS = "0 the simulation" + Interpreter.ARROW + "fails: ";
+
     private static final String HOST = "test";
     private static final String STEP = "step ";
     private static final String END = "end";
 
+    private final PatchedJdk jdk = PatchedJdk.ofThisJvm();
     private final Path folder;
     private @Nullable Process jvm;
     private int runs;
@@ -35,8 +39,7 @@ final class SimulatedJdk implements AutoCloseable {
     synchronized List<String> run(Script script) throws IOException {
         Process process = jvm != null
                 ? jvm
-                : PatchedJdk.ofThisJvm()
-                        .command(List.of(SimulatedJdk.class.getName()))
+                : jdk.command(List.of(SimulatedJdk.class.getName()))
                         .redirectErrorStream(true)
                         .start();
         jvm = process;
@@ -56,7 +59,7 @@ final class SimulatedJdk implements AutoCloseable {
             }
         }
         close();
-        trace.add("0 the simulation" + Interpreter.ARROW + "fails: " + String.join("\n", other));
+        trace.add(FAILS + String.join("\n", other));
         return trace;
     }
 
@@ -72,11 +75,10 @@ final class SimulatedJdk implements AutoCloseable {
     public static void main(String[] arguments) throws IOException {
         var out = new PrintStream(System.out, false, UTF_8);
         var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-        var loader = ProgramLoader.of(Artifacts.classPath(List.of()));
         for (String folder = in.readLine(); folder != null; folder = in.readLine()) {
             var trace = new CopyOnWriteArrayList<String>();
             try {
-                simulate(in.readLine(), Path.of(folder), loader, trace);
+                simulate(in.readLine(), Path.of(folder), trace);
             } catch (InterruptedException | RuntimeException e) {
                 e.printStackTrace(out);
                 break;
@@ -90,17 +92,20 @@ final class SimulatedJdk implements AutoCloseable {
         Runtime.getRuntime().halt(0);
     }
 
-    private static void simulate(String script, Path folder, ClassLoader loader, List<String> trace)
-            throws InterruptedException {
-        var simulation = new ProgramSimulation(
-                Script.parse(script).seed(), folder.resolve("disks"), folder.resolve("logs"), null);
+    private static void simulate(String script, Path folder, List<String> trace) throws InterruptedException {
+        long seed = Script.parse(script).seed();
+        var simulation = new ProgramSimulation(seed, folder.resolve("disks"), folder.resolve("logs"), null);
         simulation.run(HOST, () -> {
             try {
+                ClassLoader loader = ProgramLoader.of(Artifacts.classPath(List.of()));
                 Thread.currentThread().setContextClassLoader(loader);
+                Files.createDirectories(simulation.disk().of(HOST));
+                simulation.disk().mount(HOST);
+                simulation.disk().expect(seed % 3 > 0, seed % 3 == 2); // The disk then keeps what a kill may lose.
                 loader.loadClass(Interpreter.class.getName())
                         .getMethod("run", String.class, Path.class, List.class)
                         .invoke(null, script, simulation.disk().of(HOST), trace);
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException | IOException e) {
                 trace.add("0 the interpreter" + Interpreter.ARROW + e + ", " + e.getCause());
             }
         });

@@ -20,7 +20,14 @@ final class Subjects {
         ALL.put("selectors", SelectorSubject::new);
         ALL.put("sockets", scene -> new ConnectionSubject(scene, false));
 
+        // Files
+        ALL.put("files", FileSubject::new);
+        ALL.put("names", NameSubject::new);
+
         // Threads
+        ALL.put("executors", _ -> new ExecutorSubject());
+        ALL.put(ExitSubject.NAME, ExitSubject::new);
+        ALL.put("locks", LockSubject::new);
         ALL.put("threads", ThreadSubject::new);
 
         // Pipes and asynchronous channels
