@@ -1,9 +1,13 @@
 package io.ordeal.jvm.hook;
 
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of asynchronous channels, and the default group of each process. */
 public final class ChannelPools {
+
+    private static final ProcessLocal<AtomicReference<@Nullable Object>> DEFAULT_GROUP =
+            new ProcessLocal<>(AtomicReference::new);
 
     private ChannelPools() {}
 
@@ -17,10 +21,10 @@ public final class ChannelPools {
     }
 
     public static @Nullable Object defaultGroup() {
-        return SocketCalls.kernel().defaultGroup().get();
+        return DEFAULT_GROUP.get().get();
     }
 
     public static void setDefaultGroup(Object group) {
-        SocketCalls.kernel().defaultGroup().set(group);
+        DEFAULT_GROUP.get().set(group);
     }
 }

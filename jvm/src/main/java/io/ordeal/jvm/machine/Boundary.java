@@ -1,7 +1,6 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.Outside;
-import java.io.ByteArrayInputStream;
 import java.util.IdentityHashMap;
 
 /** Keeps the programs of one simulation inside it. It refuses what cannot be simulated, and gives each process signals of its own. */
@@ -15,10 +14,9 @@ public final class Boundary implements Outside.Guard {
         this.simulation = simulation;
     }
 
-    /** Takes effect for all threads of programs. Their standard input is empty, as that of a service is. */
+    /** Takes effect for all threads of programs. */
     void install() {
         Outside.install(this);
-        System.setIn(new ByteArrayInputStream(new byte[0]));
     }
 
     public Refusals refusals() {
