@@ -153,17 +153,11 @@ public record Program(
         all.putAll(folders.properties());
         all.putAll(jvm.properties());
         properties.forEach((name, value) -> all.setProperty(name, filled.apply(value)));
-        if (!jvm.ofLoader().isEmpty()) {
-            all.setProperty("ordeal.share", "false");
-        }
         folders.applyTo(process.state());
         jvm.applyTo(process.state());
         simulation.start(process, "main", () -> {
             NodeDefaults.setLocale();
-            var loader = ProgramLoader.of(classPath);
-            jvm.applyTo(loader);
-            process.state().useLoader(loader);
-            Thread.currentThread().setContextClassLoader(loader);
+            var loader = ProgramLoader.install(classPath, jvm);
             try {
                 Method main = loader.loadClass(mainClass).getMethod("main", String[].class);
                 main.setAccessible(true);

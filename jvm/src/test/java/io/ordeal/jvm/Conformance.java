@@ -109,8 +109,7 @@ final class Conformance {
         var thrown = new AtomicReference<Throwable>();
         simulation.run("test", () -> {
             try {
-                var loader = ProgramLoader.of(Artifacts.classPath(List.of()));
-                Thread.currentThread().setContextClassLoader(loader);
+                var loader = ProgramLoader.install(Artifacts.classPath(List.of()));
                 Class<?> own = loader.loadClass(type);
                 perform(own, own.getDeclaredMethod(method));
             } catch (Throwable e) {

@@ -91,11 +91,6 @@ public final class ClassRewriter {
         return new ClassRewriter(ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS), true, true);
     }
 
-    /** Returns {@link #ofPrograms()}. */
-    public static ClassRewriter ofPrograms(ClassLoader unused) {
-        return ofPrograms();
-    }
-
     /** @param threads whether the threads that a class makes run code of programs */
     static ClassRewriter ofJdk(boolean threads) {
         return new ClassRewriter(ClassFile.of(), threads, false);

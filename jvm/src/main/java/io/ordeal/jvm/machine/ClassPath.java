@@ -1,6 +1,8 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.ProcessState;
 import io.ordeal.jvm.jdk.ClassRewriter;
+import io.ordeal.jvm.process.JvmOptions;
 import io.ordeal.jvm.statics.ProgramCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ final class ClassPath {
     private static final String CLASS = ".class";
 
     private final URL[] entries;
+    private final JvmOptions options;
 
     /** Only finds files. It defines no class. */
     private final URLClassLoader finder;
@@ -35,14 +39,16 @@ final class ClassPath {
     private final Map<String, Optional<URL>> first = new ConcurrentHashMap<>();
     private final Map<String, List<URL>> all = new ConcurrentHashMap<>();
     private final Map<String, byte[]> unshared = new ConcurrentHashMap<>();
-    private @Nullable SharedLoader common;
+    private @Nullable ProgramLoader common;
     private boolean isShared = true;
 
-    ClassPath(List<Path> entries) {
+    ClassPath(List<Path> entries, JvmOptions options) {
+        this.options = options;
         this.entries = entries.stream().map(ClassPath::url).toArray(URL[]::new);
         this.finder = new URLClassLoader(this.entries, ClassLoader.getPlatformClassLoader());
         this.rewriter = ClassRewriter.ofPrograms();
-        this.code = new ProgramCode(this::original, rewriter::rewrite);
+        this.code =
+                new ProgramCode(name -> ClassPath.<byte @Nullable []>forJvm(() -> original(name)), rewriter::rewrite);
     }
 
     private static URL url(Path entry) {
@@ -57,17 +63,41 @@ final class ClassPath {
         return entries.clone();
     }
 
+    /** Does something whose result outlives the process that runs. So it must not use what that process has set, such as its handlers of URLs. */
+    static <T extends @Nullable Object> T forJvm(Supplier<T> work) {
+        ProcessState.leave();
+        try {
+            return work.get();
+        } finally {
+            ProcessState.enter();
+        }
+    }
+
+    /** Returns a loader whose classes have ordinary static fields. */
+    ProgramLoader plainLoader() {
+        return withOptions(new ProgramLoader(this));
+    }
+
     /** Returns a loader for a new process; the same for all, as long as that is possible. */
-    SharedLoader sharedLoader() {
-        SharedLoader loader = common == null ? new SharedLoader(this) : common;
+    ProgramLoader sharedLoader() {
+        ProgramLoader loader = common == null ? withOptions(new SharedLoader(this)) : common;
         common = isShared ? loader : null;
         return loader;
     }
 
-    /** Gives each later process a new loader. */
-    void unshare() {
+    private ProgramLoader withOptions(ProgramLoader loader) {
+        options.applyTo(loader);
+        return loader;
+    }
+
+    /** Gives each later process a new loader, if this is the common one. Returns whether it is. */
+    boolean unshare(SharedLoader loader) {
+        if (!loader.equals(common)) {
+            return false;
+        }
         isShared = false;
         common = null;
+        return true;
     }
 
     /** Returns its classes as processes share them. */
@@ -77,17 +107,20 @@ final class ClassPath {
 
     @Nullable
     URL find(String file) {
-        return first.computeIfAbsent(file, _ -> Optional.ofNullable(finder.findResource(file)))
+        return first.computeIfAbsent(file, _ -> forJvm(() -> Optional.ofNullable(finder.findResource(file))))
                 .orElse(null);
     }
 
-    List<URL> findAll(String file) throws IOException {
-        List<URL> found = all.get(file);
-        if (found == null) {
-            found = Collections.list(finder.findResources(file));
-            all.put(file, found);
-        }
-        return found;
+    List<URL> findAll(String file) {
+        return all.computeIfAbsent(
+                file,
+                _ -> forJvm(() -> {
+                    try {
+                        return Collections.list(finder.findResources(file));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }));
     }
 
     /** Returns a class for a loader of one process; null if there is none. It is named as in {@code java/lang/String}. */

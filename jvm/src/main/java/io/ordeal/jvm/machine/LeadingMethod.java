@@ -90,8 +90,7 @@ public final class LeadingMethod {
     /** Returns what the method throws; null if it returns. */
     private @Nullable Throwable invoke(List<Path> classPath) {
         try {
-            var loader = ProgramLoader.of(classPath);
-            Thread.currentThread().setContextClassLoader(loader);
+            var loader = ProgramLoader.install(classPath);
             Method method = loader.loadClass(type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             method.invoke(null, arguments);

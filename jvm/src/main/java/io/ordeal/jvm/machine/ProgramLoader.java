@@ -2,8 +2,8 @@ package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.SharedCode;
 import io.ordeal.jvm.jdk.ClassRewriter;
+import io.ordeal.jvm.process.JvmOptions;
 import io.ordeal.jvm.statics.ProgramCode;
-import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -29,7 +29,9 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     /** The packages of the simulation itself. Their tests, which have another origin, are programs. */
     private static final Pattern SIMULATION = Pattern.compile("io\\.ordeal\\.jvm\\.[a-z]+\\..*");
 
-    private static final Map<List<Path>, ClassPath> CLASS_PATHS = new HashMap<>();
+    private static final Map<Key, ClassPath> CLASS_PATHS = new HashMap<>();
+
+    private record Key(List<Path> entries, List<String> options) {}
 
     static {
         registerAsParallelCapable();
@@ -47,14 +49,33 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     }
 
     /**
-     * Returns a loader for the process that runs.
+     * Returns a further loader for the process that runs.
      *
      * @param entries jars and folders
      */
     public static ProgramLoader of(List<Path> entries) {
-        ClassPath classPath = CLASS_PATHS.computeIfAbsent(entries, ClassPath::new);
+        return of(entries, new JvmOptions(List.of()));
+    }
+
+    /** Returns the loader of the process that runs, and makes it its system class loader and the context of the current thread. */
+    public static ProgramLoader install(List<Path> entries, JvmOptions options) {
+        ProgramLoader loader = of(entries, options);
+        ProgramSimulation.current().running().state().useLoader(loader);
+        Thread.currentThread().setContextClassLoader(loader);
+        return loader;
+    }
+
+    /** Does {@link #install(List, JvmOptions)} for a process without options. */
+    public static ProgramLoader install(List<Path> entries) {
+        return install(entries, new JvmOptions(List.of()));
+    }
+
+    private static ProgramLoader of(List<Path> entries, JvmOptions options) {
+        ClassPath classPath = CLASS_PATHS.computeIfAbsent(
+                new Key(entries, options.ofLoader()), _ -> ClassPath.forJvm(() -> new ClassPath(entries, options)));
         Properties properties = ProgramSimulation.current().running().properties();
-        return "false".equals(properties.getProperty(SHARE)) ? new ProgramLoader(classPath) : classPath.sharedLoader();
+        return ClassPath.forJvm(
+                "false".equals(properties.getProperty(SHARE)) ? classPath::plainLoader : classPath::sharedLoader);
     }
 
     /** Returns a class of the simulation itself, which exists once; null if the name is not that of one. */
@@ -80,11 +101,13 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         String internal = name.replace('.', '/');
-        byte[] bytes = rewritten(internal);
+        byte[] bytes = ClassPath.<byte @Nullable []>forJvm(() -> rewritten(internal));
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
-        ProtectionDomain domain = prepare(name, classPath.origin(ProgramCode.origin(internal)));
+        ProtectionDomain domain = prepare(
+                name,
+                ClassPath.<ClassPath.@Nullable Origin>forJvm(() -> classPath.origin(ProgramCode.origin(internal))));
         defining.put(name, bytes);
         try {
             return defineClass(name, bytes, 0, bytes.length, domain);
@@ -123,7 +146,7 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     }
 
     @Override
-    public Enumeration<URL> findResources(String name) throws IOException {
+    public Enumeration<URL> findResources(String name) {
         return Collections.enumeration(classPath.findAll(name));
     }
 
