@@ -33,7 +33,12 @@ public final class LeadingMethod {
      * @param left the last text that a program passed to {@link ProgramSimulation#leave}; empty if there is none
      * @param trace empty unless a host was traced
      */
-    public record Result(@Nullable Throwable thrown, Decisions decisions, String left, Optional<ProcessTrace> trace) {}
+    public record Result(
+            @Nullable Throwable thrown,
+            Decisions decisions,
+            String left,
+            Optional<ProcessTrace> trace,
+            Refusals refusals) {}
 
     /** @param arguments must have exactly the types of the parameters, and these must be types of the JDK */
     public LeadingMethod(Class<?> type, String name, Object... arguments) {
@@ -68,7 +73,12 @@ public final class LeadingMethod {
             simulation.decisions().ended(simulation.now(), thrown.get() != null);
             Optional<Artifacts.Missing> missing = missing(thrown.get());
             if (missing.isEmpty()) {
-                return new Result(thrown.get(), simulation.decisions(), simulation.left(), trace);
+                return new Result(
+                        thrown.get(),
+                        simulation.decisions(),
+                        simulation.left(),
+                        trace,
+                        simulation.boundary().refusals());
             }
             missing.get().resolve();
         }

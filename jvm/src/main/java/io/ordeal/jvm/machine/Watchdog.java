@@ -138,9 +138,10 @@ public final class Watchdog {
                     .forEach(thread -> add(last.process(), thread, stacks));
         }
         test.threads().forEach(thread -> add(test, thread, stacks));
-        return new Stuck("%s (seed %s):\n%s"
+        String message = "%s (seed %s):\n%s"
                 .formatted(
-                        why, seed, stacks.values().stream().limit(STACKS_SHOWN).collect(joining("\n"))));
+                        why, seed, stacks.values().stream().limit(STACKS_SHOWN).collect(joining("\n")));
+        return new Stuck(ProgramSimulation.current().boundary().refusals().appendTo(message));
     }
 
     private static void add(SimulatedProcess process, Thread thread, Map<List<StackTraceElement>, String> stacks) {
