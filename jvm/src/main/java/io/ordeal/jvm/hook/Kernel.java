@@ -2,7 +2,6 @@ package io.ordeal.jvm.hook;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Opens simulated descriptors for the process that runs, and finds them by their numbers. */
@@ -26,9 +25,6 @@ public interface Kernel {
 
     /** Returns whether the host with an address answers an echo request in time. */
     boolean echo(InetAddress address, long nanos);
-
-    /** Holds the default group of asynchronous channels of the process that runs, once it has one. */
-    AtomicReference<@Nullable Object> defaultGroup();
 
     record PipeEnds(Descriptor source, Descriptor sink) {}
 

@@ -161,10 +161,6 @@ public final class SocketCalls {
         return InetAddress.getByAddress(address.getAddress().getAddress());
     }
 
-    public static InetAddress getLocalHost() {
-        return Machine.address();
-    }
-
     public static InetAddress localInetAddress(FileDescriptor file) throws IOException {
         return withoutName(socket(file).local());
     }

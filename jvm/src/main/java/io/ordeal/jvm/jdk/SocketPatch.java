@@ -49,7 +49,6 @@ final class SocketPatch {
         forward(patch, SOCKETS, "IOUtil", "configureBlocking");
         forward(patch, SOCKETS, "UnixAsynchronousSocketChannelImpl", "checkConnect");
         replace(patch, NIO + "NioSocketImpl", "java/lang/ref/Cleaner.register", SOCKETS);
-        replace(patch, NIO + "NioSocketImpl", "java/net/InetAddress.getLocalHost", SOCKETS);
     }
 
     private static void selectors(Patch patch) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +38,6 @@ final class Host {
     /** When its last packet arrives, by the name of the receiver and without the delays of impairments. */
     private final Map<String, Long> arrivals = new TreeMap<>();
 
-    private final AtomicReference<@Nullable Object> defaultGroup = new AtomicReference<>();
-
     /** Null until its process first uses the network, which is when a JVM decides it. */
     private @Nullable Boolean ipv6;
 
@@ -63,10 +60,6 @@ final class Host {
     /** Returns when a packet arrives that could arrive at {@code earliest}, but does not overtake those before it. */
     long inOrder(Host to, long earliest) {
         return arrivals.merge(to.name, earliest, (last, next) -> Math.max(last + 1, next));
-    }
-
-    AtomicReference<@Nullable Object> defaultGroup() {
-        return defaultGroup;
     }
 
     VirtualNetwork network() {
@@ -126,6 +119,5 @@ final class Host {
     void closeAll() {
         files().forEach(OpenFile::abandon);
         ipv6 = null;
-        defaultGroup.set(null);
     }
 }

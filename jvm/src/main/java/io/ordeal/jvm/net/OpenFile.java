@@ -3,6 +3,7 @@ package io.ordeal.jvm.net;
 import io.ordeal.jvm.hook.Descriptor;
 import io.ordeal.jvm.hook.IoVector;
 import io.ordeal.jvm.hook.Machine;
+import io.ordeal.jvm.hook.Parking;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,8 @@ abstract class OpenFile implements Descriptor {
         final Thread thread = Thread.currentThread();
         final int events;
 
-        /** Whether this file has unparked the thread since it last parked. */
-        boolean unparked;
+        /** Whether this file has woken the thread since it last blocked. */
+        boolean woken;
 
         /** Whether the wait ends although no event holds. */
         boolean cancelled;
@@ -35,10 +36,10 @@ abstract class OpenFile implements Descriptor {
             this.events = events;
         }
 
-        void unpark() {
-            if (!unparked) {
-                unparked = true;
-                LockSupport.unpark(thread);
+        void wake() {
+            if (!woken) {
+                woken = true;
+                Parking.wake(thread);
             }
         }
     }
@@ -132,7 +133,7 @@ abstract class OpenFile implements Descriptor {
         int events = events();
         for (int i = 0; i < waiters.size(); i++) {
             if ((events & waiters.get(i).events) != 0) {
-                waiters.get(i).unpark();
+                waiters.get(i).wake();
             }
         }
         for (int i = 0; i < interests.size(); i++) {
@@ -145,42 +146,32 @@ abstract class OpenFile implements Descriptor {
         return released ? 0 : await(events | ALWAYS, nanos);
     }
 
-    /** Waits for exactly these events. The thread keeps its interrupt status and its permit of {@link LockSupport}, as in a system call. */
+    /** Waits for exactly these events, as in a system call. */
     final int await(int events, long nanos) {
         int ready = events() & events;
         if (ready != 0 || nanos == 0) {
             return ready;
         }
         long start = nanos == FOREVER ? 0 : Machine.nanoTime();
-        long left = nanos;
-        boolean interrupted = false;
-        boolean permit = false;
+        long left = nanos == FOREVER ? Parking.FOREVER : nanos;
         var waiter = new Waiter(events);
-        while (ready == 0 && left != 0 && !waiter.cancelled) {
-            interrupted |= Thread.interrupted();
-            park(waiter, left);
-            left = nanos == FOREVER ? FOREVER : Math.max(0, nanos - (Machine.nanoTime() - start));
-            permit |= !waiter.unparked && left != 0;
+        waiters.add(waiter);
+        while (ready == 0 && left > 0 && !waiter.cancelled) {
+            waiter.woken = false;
+            Parking.block(left);
+            left = nanos == FOREVER ? left : nanos - (Machine.nanoTime() - start);
             ready = events() & events;
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        if (permit) {
-            LockSupport.unpark(Thread.currentThread());
-        }
+        waiters.remove(waiter);
         return waiter.cancelled ? 0 : ready;
     }
 
     @Override
     public final void park(int events, long nanos) {
-        if (!released && (events() & (events | ALWAYS)) == 0) {
-            park(new Waiter(events | ALWAYS), nanos);
+        if (released || (events() & (events | ALWAYS)) != 0) {
+            return;
         }
-    }
-
-    private void park(Waiter waiter, long nanos) {
-        waiter.unparked = false;
+        var waiter = new Waiter(events | ALWAYS);
         waiters.add(waiter);
         if (nanos == FOREVER) {
             LockSupport.park(this);
@@ -195,7 +186,7 @@ abstract class OpenFile implements Descriptor {
         for (Waiter waiter : waiters) {
             if ((waiter.events & events) != 0) {
                 waiter.cancelled = true;
-                waiter.unpark();
+                waiter.wake();
             }
         }
     }

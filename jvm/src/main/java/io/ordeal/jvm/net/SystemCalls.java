@@ -6,7 +6,6 @@ import io.ordeal.jvm.hook.SocketDescriptor;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The table of the descriptors of all hosts, and the calls that open them. */
@@ -57,11 +56,6 @@ final class SystemCalls implements Kernel {
     @Override
     public boolean echo(InetAddress address, long nanos) {
         return Echo.isAnswered(network.running(), address, nanos);
-    }
-
-    @Override
-    public AtomicReference<@Nullable Object> defaultGroup() {
-        return network.running().defaultGroup();
     }
 
     @Override

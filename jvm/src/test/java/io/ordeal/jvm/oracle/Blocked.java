@@ -34,7 +34,9 @@ final class Blocked {
         }
         return Step.of(text + "; " + otherwise.text(), () -> {
             actor.thread().interrupt();
-            return actor.stillWaits().perform() + "; " + otherwise.perform();
+            String waits = actor.stillWaits().perform();
+            return "%s, %s, interrupted: %s; %s"
+                    .formatted(waits, actor.thread().getState(), actor.thread().isInterrupted(), otherwise.perform());
         });
     }
 }

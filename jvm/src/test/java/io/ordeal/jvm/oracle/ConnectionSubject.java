@@ -43,6 +43,9 @@ final class ConnectionSubject implements Subject {
                     ? flood(dice, actor, side)
                     : blockedRead(dice, actor, ends.get(side), ends.get(1 - side));
         }
+        if (choice == 35) {
+            return LockSubject.permitAfter(ends.get(side).readStream(1), dice.flip());
+        }
         Step step = ends.get(side).draw(dice);
         if (step != null && dice.oneIn(25)) {
             step = step.interrupted();
