@@ -22,13 +22,16 @@ final class DiskFile implements Inode {
     /** About how many bytes the note of one write takes. */
     private static final int NOTE = 64;
 
+    private static final int PAGES_AT_ONCE = 16;
+    private static final byte[] ZEROS = new byte[SIZE];
+
     private final RealFile content = new RealFile();
     private final MappedPages mapped = new MappedPages(content);
     private final NavigableMap<Long, DirtyPage> pages = new TreeMap<>();
     private final List<Append> appends = new ArrayList<>();
     private final List<Resize> resizes = new ArrayList<>();
     private final MetadataJournal journal;
-    private final BooleanSupplier comparesMaps;
+    private final BooleanSupplier canLosePower;
 
     /** The length on the disk, while there are appends or resizes. */
     private long durableLength;
@@ -54,10 +57,10 @@ final class DiskFile implements Inode {
         public void undo(Losses losses) {}
     }
 
-    /** @param comparesMaps whether writes to mapped memory matter, which take time to find */
-    DiskFile(MetadataJournal journal, BooleanSupplier comparesMaps) {
+    /** @param canLosePower whether changes may have to be undone. If not, old bytes and mapped memory are not read */
+    DiskFile(MetadataJournal journal, BooleanSupplier canLosePower) {
         this.journal = journal;
-        this.comparesMaps = comparesMaps;
+        this.canLosePower = canLosePower;
     }
 
     RealFile content() {
@@ -95,11 +98,13 @@ final class DiskFile implements Inode {
     /** Makes a call that writes at most {@code limit} bytes, and returns its result. */
     long write(long position, long limit, Call call) throws Throwable {
         long before = length();
-        int replaced = (int) Math.clamp(before - position, 0, Math.min(limit, Integer.MAX_VALUE));
+        int replaced = canLosePower.getAsBoolean()
+                ? (int) Math.clamp(before - position, 0, Math.min(limit, Integer.MAX_VALUE))
+                : 0;
         findMappedWrites(position, position + replaced);
         byte[] old = content.read(position, replaced);
         long written = call.run();
-        long end = position + Math.min(written, content.length() - position);
+        long end = written == Long.MAX_VALUE ? content.length() : position + written;
         if (end > position) {
             long time = journal.tick();
             for (long from = position; from < end; from = (DirtyPage.of(from) + 1) * SIZE) {
@@ -132,13 +137,7 @@ final class DiskFile implements Inode {
             return call.run();
         }
         findMappedWrites(length, before);
-        var removed = new TreeMap<Long, byte[]>();
-        for (long from = length; from < before; from = (DirtyPage.of(from) + 1) * SIZE) {
-            byte[] old = content.read(from, SIZE - (int) (from % SIZE));
-            if (!Arrays.equals(old, new byte[old.length])) {
-                removed.put(from, old);
-            }
-        }
+        SortedMap<Long, byte[]> removed = canLosePower.getAsBoolean() ? nonZeroPages(length, before) : new TreeMap<>();
         long result = call.run();
         var resize = new Resize(this, journal.tick(), length);
         removed.forEach((from, old) -> note(resize.time, DirtyPage.of(from), (int) (from % SIZE), SIZE, old));
@@ -146,6 +145,22 @@ final class DiskFile implements Inode {
         resizes.add(resize);
         journal.add(resize);
         return result;
+    }
+
+    /** Returns the pages of a range that are not all zeros, by position. The first one begins where the range does. */
+    private SortedMap<Long, byte[]> nonZeroPages(long from, long to) throws IOException {
+        var found = new TreeMap<Long, byte[]>();
+        var bytes = new byte[from < to ? PAGES_AT_ONCE * SIZE : 0];
+        for (long start = DirtyPage.of(from) * SIZE; from < to && start < to; start += bytes.length) {
+            content.read(start, bytes, bytes.length);
+            for (int end = SIZE; end <= bytes.length; end += SIZE) {
+                int begin = (int) Math.max(end - SIZE, from - start);
+                if (!Arrays.equals(bytes, begin, end, ZEROS, 0, end - begin)) {
+                    found.put(start + begin, Arrays.copyOfRange(bytes, begin, end));
+                }
+            }
+        }
+        return found;
     }
 
     /** The new length is durable. Earlier appends are not: where they are lost, the file has zeros. */
@@ -167,14 +182,14 @@ final class DiskFile implements Inode {
     }
 
     void findMappedWrites(long from, long to) throws IOException {
-        if (comparesMaps.getAsBoolean()) {
+        if (canLosePower.getAsBoolean()) {
             long time = journal.tick();
             mapped.compare(from, to, (page, first, end, old) -> note(time, page, first, end, old));
         }
     }
 
     private void copyMappedPages(long from, long to) throws IOException {
-        if (comparesMaps.getAsBoolean()) {
+        if (canLosePower.getAsBoolean()) {
             mapped.compare(from, to, (_, _, _, _) -> {});
         }
     }

@@ -58,10 +58,16 @@ final class RealFile {
 
     /** Fills the first {@code length} bytes of an array. Beyond its end, the file reads as zeros. */
     byte[] read(long position, byte[] into, int length) throws IOException {
-        int present = Math.clamp(length() - position, 0, length);
-        if (present > 0) {
+        int present = 0;
+        if (length > 0) {
             file().seek(position);
-            file().readFully(into, 0, present);
+        }
+        while (present < length) {
+            int count = file().read(into, present, length - present);
+            if (count < 0) {
+                break;
+            }
+            present += count;
         }
         Arrays.fill(into, present, length, (byte) 0);
         return into;

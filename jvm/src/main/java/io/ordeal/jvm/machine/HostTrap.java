@@ -27,6 +27,11 @@ public final class HostTrap {
     private Optional<Strike> struck = Optional.empty();
     private RecordedLosses losses = new RecordedLosses();
 
+    // Naming a point is slow, and most calls are syncs of the same log.
+    private CrashPoint.Call lastCall = CrashPoint.Call.SYNC;
+    private String lastPath = "";
+    private CrashPoint lastPoint = CrashPoint.of(lastCall, lastPath);
+
     private static final class Rule {
 
         /** Has a pattern in place of a point. */
@@ -80,6 +85,16 @@ public final class HostTrap {
         spared.clear();
         struck = Optional.empty();
         losses = new RecordedLosses();
+    }
+
+    /** @param path relative to the data folder */
+    Optional<Strike> pass(CrashPoint.Call call, String path) {
+        if (call != lastCall || !path.equals(lastPath)) {
+            lastCall = call;
+            lastPath = path;
+            lastPoint = CrashPoint.of(call, path);
+        }
+        return pass(lastPoint);
     }
 
     /** Counts a call, and returns the strike that it gets. */
