@@ -43,7 +43,7 @@ class KafkaSeries {
     @RegisterExtension
     static final Ordeal KAFKA = Ordeal.processes(
             3,
-            (name, _) -> Program.of("org.apache.kafka:kafka_2.13:4.1.0")
+            (name, _) -> Program.of("org.apache.kafka:kafka_2.13:4.2.0")
                     .main("kafka.Kafka", "$data/server.properties")
                     .file(
                             "server.properties",
