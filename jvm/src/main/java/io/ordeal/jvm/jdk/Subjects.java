@@ -29,6 +29,7 @@ final class Subjects {
         all.add(SocketPatch::declare);
         all.add(SharedCodePatch::declare);
         all.add(SystemPatch::declare);
+        all.add(SpeedPatch::declare);
         all.add(ThreadPatch::declare);
         all.add(
                 PlatformThreadPatch

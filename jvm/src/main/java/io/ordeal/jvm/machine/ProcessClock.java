@@ -15,7 +15,7 @@ public final class ProcessClock {
     private long strobeNanos;
 
     long nanos(long now) {
-        return atSince + (now - since) * percent / RIGHT;
+        return atSince + (percent == RIGHT ? now - since : (now - since) * percent / RIGHT);
     }
 
     /** Returns what a wall clock without a fault says. */
@@ -31,7 +31,8 @@ public final class ProcessClock {
     /** Returns by how much the wall clock is ahead. */
     public long aheadMillis(long now) {
         boolean strobes = strobeNanos > 0 && now / strobeNanos % 2 == 1;
-        return (nanos(now) - now) / NANOS_PER_MILLI + wallMillis + (strobes ? strobeMillis : 0);
+        long drift = nanos(now) - now;
+        return (drift == 0 ? 0 : drift / NANOS_PER_MILLI) + wallMillis + (strobes ? strobeMillis : 0);
     }
 
     /** Returns how long a wait really takes that a thread believes to take some time. */

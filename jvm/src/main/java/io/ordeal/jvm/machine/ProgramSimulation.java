@@ -1,6 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.Disks;
+import io.ordeal.jvm.hook.EmptyPolls;
 import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.Simulator;
@@ -321,6 +322,7 @@ public final class ProgramSimulation implements Simulator {
      * @param kind of what the process does, in a word
      */
     void decided(SimulatedProcess process, long number, String kind, Supplier<String> what) {
+        EmptyPolls.reset();
         decisions.add(now(), process, number, kind, what);
     }
 

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.EmptyPolls;
 import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.util.ArrayList;
@@ -154,6 +155,7 @@ final class Scheduler {
         watchdog.passed(now, ++slices).ifPresent(this::giveUp);
         HiddenInputs.beforeSlice(slices);
         readings = 0;
+        EmptyPolls.reset();
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
         running = slice;
@@ -173,6 +175,7 @@ final class Scheduler {
 
     /** Takes a thread that can go on. */
     void ready(Slice slice) {
+        EmptyPolls.reset();
         ready.add(slice);
     }
 
