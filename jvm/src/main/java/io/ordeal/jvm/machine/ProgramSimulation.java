@@ -3,6 +3,7 @@ package io.ordeal.jvm.machine;
 import io.ordeal.jvm.hook.Disks;
 import io.ordeal.jvm.hook.EmptyPolls;
 import io.ordeal.jvm.hook.Machine;
+import io.ordeal.jvm.hook.Parking;
 import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.Simulator;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -269,13 +269,8 @@ public final class ProgramSimulation implements Simulator {
     /** Lets the running thread wait, whatever the clock of its process says. An interrupt does not end the wait. */
     public void sleep(long nanos) {
         long until = now() + nanos;
-        boolean interrupted = false;
         while (now() < until) {
-            interrupted |= Thread.interrupted();
-            LockSupport.parkNanos(until - now());
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+            Parking.block(until - now());
         }
     }
 
