@@ -83,6 +83,10 @@ public final class PlatformThreads {
         return Stream.of(threads).map(ThreadStacks::of).toArray(StackTraceElement[][]::new);
     }
 
+    public static String genThreadName() {
+        return ThreadFamily.current().nextName();
+    }
+
     public static ThreadGroup virtualThreadGroup() {
         return ThreadFamily.current().virtualGroup;
     }

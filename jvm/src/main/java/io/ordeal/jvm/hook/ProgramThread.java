@@ -72,7 +72,7 @@ public class ProgramThread extends VirtualThreadParent {
             int characteristics,
             @Nullable Runnable target,
             Body body) {
-        super(process, name == null ? ThreadFamily.current().nextName() : name, characteristics, body);
+        super(process, name == null ? PlatformThreads.genThreadName() : name, characteristics, body);
         Thread parent = Thread.currentThread();
         body.thread = this;
         this.target = target;

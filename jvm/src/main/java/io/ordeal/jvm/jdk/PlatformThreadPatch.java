@@ -72,6 +72,7 @@ final class PlatformThreadPatch {
     /** A process sees only its own threads and groups. */
     private static void families(Patch patch) {
         replace(patch, THREAD, "getThreads", HOOKS, "getThreads");
+        replace(patch, "java/lang/ThreadBuilders*", "genThreadName", HOOKS, "genThreadName");
         replace(patch, THREAD, "dumpThreads", HOOKS, "dumpThreads");
         replace(patch, "java/lang/Thread*", "virtualThreadGroup", HOOKS, "virtualThreadGroup");
         patch.atReturn(

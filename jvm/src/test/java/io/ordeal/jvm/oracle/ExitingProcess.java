@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** A process that follows a plan. Each of its threads waits for the one before it, so the order of its output is fixed. */
 public final class ExitingProcess {
@@ -22,6 +23,7 @@ public final class ExitingProcess {
             "virtual",
             "pool",
             "describe",
+            "list",
             "hookTwice",
             "hookRunning",
             "hookNull",
@@ -80,6 +82,14 @@ public final class ExitingProcess {
             case "describe" ->
                 System.out.println(
                         ThreadViews.describe(Thread.currentThread()) + ", " + new Thread(() -> {}).getName());
+            case "list" -> {
+                var found = new Thread[100];
+                System.out.println(Stream.of(found)
+                        .limit(Thread.enumerate(found))
+                        .map(Thread::getName)
+                        .sorted()
+                        .toList());
+            }
             case "hookTwice" -> runtime.addShutdownHook(hooks.getFirst());
             case "hookRunning" -> runtime.addShutdownHook(Thread.currentThread());
             case "hookNull" -> runtime.addShutdownHook(null);
