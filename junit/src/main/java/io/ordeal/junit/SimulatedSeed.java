@@ -199,7 +199,7 @@ final class SimulatedSeed implements WorkerTask<SimulatedSeed.Outcome> {
 
     private static Failure failure(Result result) {
         Throwable thrown = Objects.requireNonNull(result.thrown());
-        return new Failure(message(thrown) + faults(result.left()), thrown);
+        return new Failure(result.refusals().appendTo(message(thrown)) + faults(result.left()), thrown);
     }
 
     private static String message(Throwable thrown) {

@@ -66,7 +66,7 @@ record SimulatedPlan(
         last = result.decisions();
         Throwable thrown = result.thrown();
         return new Outcome(
-                thrown == null ? null : String.valueOf(thrown.getMessage()),
+                thrown == null ? null : result.refusals().appendTo(String.valueOf(thrown.getMessage())),
                 result.trace().map(trace -> List.copyOf(trace.lines())).orElse(List.of()));
     }
 
