@@ -3,7 +3,7 @@ package io.ordeal.jvm.net;
 import java.net.InetAddress;
 
 /** An echo request of ICMP, which is readable once its reply has arrived. A host replies even if its process has ended or is paused. */
-final class Echo extends OpenFile {
+final class Echo extends OpenDescriptor {
 
     /** The JDK sends a request in each such time. */
     private static final long INTERVAL_NANOS = 1_000_000_000;

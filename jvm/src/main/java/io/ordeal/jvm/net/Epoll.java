@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A level-triggered epoll(7). A wait only looks at the descriptors that have reported events, however many it watches. */
-final class Epoll extends OpenFile implements Kernel.EventPoll {
+final class Epoll extends OpenDescriptor implements Kernel.EventPoll {
 
     private static final int ADD = 1;
     private static final int DELETE = 2;
@@ -28,11 +28,11 @@ final class Epoll extends OpenFile implements Kernel.EventPoll {
 
     /** The events of one descriptor that this epoll watches. */
     final class Interest {
-        private final OpenFile target;
+        private final OpenDescriptor target;
         private int wanted;
         private boolean queued;
 
-        private Interest(OpenFile target) {
+        private Interest(OpenDescriptor target) {
             this.target = target;
         }
 
@@ -66,7 +66,7 @@ final class Epoll extends OpenFile implements Kernel.EventPoll {
 
     @Override
     public int control(int operation, Descriptor descriptor, int events) {
-        var target = (OpenFile) descriptor;
+        var target = (OpenDescriptor) descriptor;
         Interest interest = find(target);
         if (interest == null) {
             if (operation != ADD) {
@@ -86,7 +86,7 @@ final class Epoll extends OpenFile implements Kernel.EventPoll {
         return 0;
     }
 
-    private @Nullable Interest find(OpenFile target) {
+    private @Nullable Interest find(OpenDescriptor target) {
         for (Interest interest : target.interests()) {
             if (interest.owner() == this) {
                 return interest;
@@ -148,7 +148,7 @@ final class Epoll extends OpenFile implements Kernel.EventPoll {
 
     @Override
     void release() {
-        for (OpenFile file : host().files()) {
+        for (OpenDescriptor file : host().files()) {
             Interest interest = find(file);
             if (interest != null) {
                 interest.remove();

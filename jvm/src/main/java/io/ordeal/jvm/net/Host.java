@@ -33,7 +33,7 @@ final class Host {
     private final BitSet unreachable = new BitSet();
 
     /** What its process has open, by number. */
-    private final SortedMap<Integer, OpenFile> files = new TreeMap<>();
+    private final SortedMap<Integer, OpenDescriptor> files = new TreeMap<>();
 
     /** When its last packet arrives, by the name of the receiver and without the delays of impairments. */
     private final Map<String, Long> arrivals = new TreeMap<>();
@@ -103,21 +103,21 @@ final class Host {
         return ipv6;
     }
 
-    void opened(OpenFile file) {
+    void opened(OpenDescriptor file) {
         files.put(file.number(), file);
     }
 
-    void closed(OpenFile file) {
+    void closed(OpenDescriptor file) {
         files.remove(file.number());
     }
 
-    List<OpenFile> files() {
+    List<OpenDescriptor> files() {
         return List.copyOf(files.values());
     }
 
     /** Its process has ended. */
     void closeAll() {
-        files().forEach(OpenFile::abandon);
+        files().forEach(OpenDescriptor::abandon);
         ipv6 = null;
     }
 }

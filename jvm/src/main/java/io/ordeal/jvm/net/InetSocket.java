@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What sockets of TCP and UDP share: options, addresses, and the rules of bind(2). A socket of IPv6 also takes IPv4, as those of the JDK do. */
-abstract class InetSocket extends OpenFile implements SocketDescriptor {
+abstract class InetSocket extends OpenDescriptor implements SocketDescriptor {
 
     private static final InetAddress ANY_V4 = InetAddress.ofLiteral("0.0.0.0");
     private static final InetAddress ANY_V6 = InetAddress.ofLiteral("::");

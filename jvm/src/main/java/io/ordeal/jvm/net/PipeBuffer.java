@@ -28,7 +28,7 @@ final class PipeBuffer {
         return new Kernel.PipeEnds(pipe.source, pipe.sink);
     }
 
-    private final class Source extends OpenFile {
+    private final class Source extends OpenDescriptor {
 
         Source(Host host) {
             super(host);
@@ -64,7 +64,7 @@ final class PipeBuffer {
         }
     }
 
-    private final class Sink extends OpenFile {
+    private final class Sink extends OpenDescriptor {
 
         Sink(Host host) {
             super(host);

@@ -17,19 +17,19 @@ final class SystemCalls implements Kernel {
     private final VirtualNetwork network;
 
     /** No number is used twice. */
-    private final List<@Nullable OpenFile> files = new ArrayList<>();
+    private final List<@Nullable OpenDescriptor> files = new ArrayList<>();
 
     SystemCalls(VirtualNetwork network) {
         this.network = network;
     }
 
     /** Returns the number of a new descriptor. */
-    int add(OpenFile file) {
+    int add(OpenDescriptor file) {
         files.add(file);
         return FIRST_NUMBER + files.size() - 1;
     }
 
-    void remove(OpenFile file) {
+    void remove(OpenDescriptor file) {
         files.set(file.number() - FIRST_NUMBER, null);
     }
 

@@ -187,7 +187,7 @@ public final class VirtualNetwork {
     /** Resets the connections between a host and others. Returns how many there were. */
     public long disconnect(String name) {
         long count = 0;
-        for (OpenFile file : host(name).files()) {
+        for (OpenDescriptor file : host(name).files()) {
             count += file instanceof TcpSocket socket && socket.disconnect() ? 1 : 0;
         }
         return count;

@@ -3,7 +3,7 @@ package io.ordeal.jvm.net;
 import io.ordeal.jvm.hook.Kernel;
 
 /** The eventfd(2) with which a thread wakes a selector. */
-final class WakeupFlag extends OpenFile implements Kernel.EventFlag {
+final class WakeupFlag extends OpenDescriptor implements Kernel.EventFlag {
 
     private boolean set;
 

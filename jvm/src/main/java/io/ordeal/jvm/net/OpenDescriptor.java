@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** What all descriptors share: a number, the threads that wait for their events, and the epolls that watch them. */
-abstract class OpenFile implements Descriptor {
+abstract class OpenDescriptor implements Descriptor {
 
     /** The events that end every wait. */
     static final int ALWAYS = ERR | HUP;
@@ -44,7 +44,7 @@ abstract class OpenFile implements Descriptor {
         }
     }
 
-    OpenFile(Host host) {
+    OpenDescriptor(Host host) {
         this.host = host;
         this.number = host.network().calls().add(this);
         host.opened(this);
