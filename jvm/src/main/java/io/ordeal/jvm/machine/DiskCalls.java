@@ -37,7 +37,7 @@ final class DiskCalls implements Disks {
     private final Set<String> strayed = new TreeSet<>();
 
     /** A real path on the disk of a host. */
-    private record Place(String host, Path path) {}
+    private record Place(String host, Path path, String shown) {}
 
     /** An open file or folder. */
     private static final class Descriptor {
@@ -80,7 +80,7 @@ final class DiskCalls implements Disks {
     private Optional<Place> target(Path path) {
         try {
             Path real = path.toRealPath();
-            return disks.host(real).map(host -> new Place(host, real));
+            return disks.host(real).map(host -> place(host, real));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -93,16 +93,16 @@ final class DiskCalls implements Disks {
                 .filter(_ -> name != null && !List.of("", ".", "..").contains(name.toString()))
                 .flatMap(this::target)
                 .filter(folder -> Files.isDirectory(folder.path))
-                .map(folder -> new Place(folder.host, folder.path.resolve(name)));
+                .map(folder -> place(folder.host, folder.path.resolve(name)));
     }
 
-    private String shown(Place place) {
-        String name = disks.of(place.host).relativize(place.path).toString();
-        return name.isEmpty() ? "." : name;
+    private Place place(String host, Path path) {
+        String name = disks.of(host).relativize(path).toString();
+        return new Place(host, path, name.isEmpty() ? "." : name);
     }
 
     private void tell(String what, Place place) {
-        String text = what + " " + shown(place);
+        String text = what + " " + place.shown;
         simulation.decided(simulation.running(), text.hashCode(), "file", () -> text);
     }
 
@@ -112,7 +112,7 @@ final class DiskCalls implements Disks {
     private Optional<Strike> pass(CrashPoint.Call call, Place place) {
         return simulation.running().host().equals(place.host)
                         && disks.whyUnseen(place.host).isEmpty()
-                ? disks.trap(place.host).pass(CrashPoint.of(call, shown(place)))
+                ? disks.trap(place.host).pass(call, place.shown)
                 : Optional.empty();
     }
 
@@ -195,7 +195,7 @@ final class DiskCalls implements Disks {
         Optional<Place> source = name(from);
         Optional<Place> target = name(to);
         if (source.isPresent() && source.map(Place::host).equals(target.map(Place::host))) {
-            tell("renames " + shown(source.get()) + " to", target.orElseThrow());
+            tell("renames " + source.get().shown + " to", target.orElseThrow());
             return atPoint(
                     CrashPoint.Call.RENAME,
                     target.filter(_ -> exists(source.get()) && !source.equals(target)),
@@ -218,7 +218,7 @@ final class DiskCalls implements Disks {
         Stream.concat(descriptors.values().stream(), mappings.values().stream().map(Mapping::descriptor))
                 .filter(open -> done != 0 && open.present.path.startsWith(from.path))
                 .forEach(open ->
-                        open.present = new Place(to.host, to.path.resolve(from.path.relativize(open.present.path))));
+                        open.present = place(to.host, to.path.resolve(from.path.relativize(open.present.path))));
         return done;
     }
 
@@ -299,7 +299,7 @@ final class DiskCalls implements Disks {
         disks.beforeWrite(open.place.host);
         long from = open.file.mode().appends() ? open.file.length() : position;
         long count = open.file.write(from, length, call);
-        simulation.decisions().wrote(simulation, shown(open.place), open.file, from, count);
+        simulation.decisions().wrote(simulation, open.place.shown, open.file, from, count);
         FileTimes.changed(descriptor, millis());
         if (count > 0 && open.file.mode().synchronous()) {
             sync(open, from, from + count);
