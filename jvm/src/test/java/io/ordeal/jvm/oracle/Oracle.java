@@ -76,7 +76,9 @@ final class Oracle implements AutoCloseable {
 
     private Comparison compare(Script script) throws IOException, InterruptedException {
         var trace = new CopyOnWriteArrayList<String>();
-        Interpreter.run(script.format(), folder.resolve("real-" + runs.incrementAndGet()), trace);
+        Path own = folder.resolve("real-" + runs.incrementAndGet());
+        Interpreter.run(script.format(), own.resolve("data"), trace);
+        Scene.delete(own);
         List<String> real = List.copyOf(trace);
         Script performed = script.with(real.stream()
                 .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))

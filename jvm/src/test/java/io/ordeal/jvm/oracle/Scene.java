@@ -1,9 +1,12 @@
 package io.ordeal.jvm.oracle;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
 
 /** What one run of a program gives its subjects. */
 final class Scene {
@@ -36,6 +39,17 @@ final class Scene {
         var actor = new Actor(name, factory);
         actors.add(actor);
         return actor;
+    }
+
+    /** Deletes a folder, if it exists. It follows no links. */
+    static void delete(Path folder) throws IOException {
+        if (Files.exists(folder)) {
+            try (Stream<Path> paths = Files.walk(folder)) {
+                for (Path path : paths.toList().reversed()) {
+                    Files.delete(path);
+                }
+            }
+        }
     }
 
     void close() {

@@ -85,6 +85,7 @@ final class SimulatedJdk implements AutoCloseable {
             } finally {
                 trace.forEach(line -> out.println(STEP + line));
             }
+            Scene.delete(Path.of(folder));
             out.println(END);
             out.flush();
         }
