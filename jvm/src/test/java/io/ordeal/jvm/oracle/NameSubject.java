@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.CopyOption;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -110,7 +111,7 @@ final class NameSubject implements Subject {
 
     private Step ask(Dice dice, String name) {
         Path path = folder.resolve(name);
-        return switch (dice.below(5)) {
+        return switch (dice.below(8)) {
             case 0 ->
                 Step.of(
                         "readString(" + name + ")",
@@ -122,6 +123,20 @@ final class NameSubject implements Subject {
                 Step.of(
                         "links of the file " + name,
                         () -> Files.isRegularFile(path) ? Files.getAttribute(path, "unix:nlink") : null);
+            case 4 ->
+                Step.of(
+                        name + ".getCanonicalPath()",
+                        () -> folder.toRealPath()
+                                .relativize(Path.of(path.toFile().getCanonicalPath())));
+            case 5 ->
+                Step.of(
+                        "toRealPath(" + name + ", NOFOLLOW_LINKS)",
+                        () -> folder.relativize(path.toRealPath(NOFOLLOW_LINKS)));
+            case 6 ->
+                Step.of("the file store of " + name, () -> {
+                    FileStore store = Files.getFileStore(path);
+                    return List.of(store.getUsableSpace() > 0, store.type().equals("proc"), store.isReadOnly());
+                });
             default ->
                 Step.doing("sync(" + name + ")", () -> {
                     try (FileChannel channel = FileChannel.open(path)) {

@@ -17,14 +17,15 @@ record Script(long seed, List<String> subjects, List<Long> steps) {
     /** Enough seeds for {@link Interpreter#STEPS} steps, although many do not fit. */
     private static final int DRAWS = 400;
 
-    /** Draws a program. One in four mixes two subjects. Few are about exits, because each of those needs a JVM. */
+    /** Draws a program. The subjects take turns, and one program in four mixes two. Exits miss most turns, because each needs a JVM. */
     static Script draw(long seed, List<String> subjects) {
         var dice = new Dice(seed);
-        List<String> allowed = seed % 7 == 0 || subjects.size() == 1
+        List<String> cheap = subjects.size() == 1
                 ? subjects
                 : subjects.stream().filter(not(ExitSubject.NAME::equals)).toList();
-        String first = dice.among(allowed);
-        String second = dice.oneIn(4) ? dice.among(allowed) : first;
+        String due = subjects.get(Math.floorMod(seed, subjects.size()));
+        String first = cheap.contains(due) || seed / subjects.size() % 6 == 0 ? due : dice.among(cheap);
+        String second = dice.oneIn(4) ? dice.among(cheap) : first;
         return new Script(
                 seed,
                 Stream.of(first, second).distinct().toList(),

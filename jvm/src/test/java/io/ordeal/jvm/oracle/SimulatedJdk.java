@@ -6,11 +6,11 @@ import io.ordeal.jvm.jdk.PatchedJdk;
 import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.process.NodeFolders;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,12 +100,15 @@ final class SimulatedJdk implements AutoCloseable {
             try {
                 ClassLoader loader = ProgramLoader.of(Artifacts.classPath(List.of()));
                 Thread.currentThread().setContextClassLoader(loader);
-                Files.createDirectories(simulation.disk().of(HOST));
+                var folders = new NodeFolders(simulation.disk().of(HOST));
+                folders.create();
+                simulation.running().properties().putAll(folders.properties());
+                folders.applyTo(simulation.running().state());
                 simulation.disk().mount(HOST);
                 simulation.disk().expect(seed % 3 > 0, seed % 3 == 2); // The disk then keeps what a kill may lose.
                 loader.loadClass(Interpreter.class.getName())
                         .getMethod("run", String.class, Path.class, List.class)
-                        .invoke(null, script, simulation.disk().of(HOST), trace);
+                        .invoke(null, script, Path.of(folders.data()), trace);
             } catch (ReflectiveOperationException | IOException e) {
                 trace.add("0 the interpreter" + Interpreter.ARROW + e + ", " + e.getCause());
             }
