@@ -44,6 +44,7 @@ class RestartTest {
         private final List<String> log = new ArrayList<>(List.of("ERROR: an earlier and harmless one"));
         private final long exitCode;
         private int failingStarts;
+        private String error = "FATAL: half a line in members";
         private Duration start = Duration.ZERO;
 
         Fragile(int failingStarts, long exitCode) {
@@ -79,7 +80,7 @@ class RestartTest {
 
         private void start(Fault.Start starting, Consumer<FaultEvidence> done) {
             if (failingStarts-- > 0) {
-                log.addAll(List.of("starting", "FATAL: half a line in members", "one", "two", "three"));
+                log.addAll(List.of("starting", error, "one", "two", "three"));
                 done.accept(FaultEvidence.ofAll(List.of(new NodeEffect(N2, true, "answers").withStart(1))));
             } else {
                 inner.inject(starting, done);
@@ -155,6 +156,15 @@ class RestartTest {
         RunResults results = run(ClusterKind.DOCKER, new Fragile(9, 137), KILL, true);
         assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(results.endedNodes()).singleElement().asString().contains("may have run out of memory");
+    }
+
+    @Test
+    void storeIsNotBlamedForWhatTheSimulationRefuses() {
+        var cluster = new Fragile(9, 1);
+        cluster.error = "java.io.IOException: other processes cannot be simulated: fsck";
+        RunResults results = run(ClusterKind.SIM, cluster, KILL, false);
+        assertThat(results.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(results.endedNodes()).singleElement().asString().contains(cluster.error);
     }
 
     @Test

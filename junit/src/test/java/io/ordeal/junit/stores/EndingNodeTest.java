@@ -20,12 +20,17 @@ class EndingNodeTest {
     static final Ordeal STORE = Ordeal.processes(
             1, (_, _) -> Program.ofTest().main(Server.class, Program.DATA).port(TextServer.PORT));
 
-    /** Does not expect the lock file of an earlier process. */
+    /** Does not expect the lock file of an earlier process. It also probes for a command, and does without it. */
     public static final class Server {
 
         private Server() {}
 
         public static void main(String[] arguments) throws IOException {
+            try {
+                new ProcessBuilder("true").start();
+            } catch (IOException e) {
+                System.out.println("no commands");
+            }
             Files.createFile(Path.of(arguments[0], "lock"));
             TextServer.main(arguments);
         }
@@ -44,7 +49,9 @@ class EndingNodeTest {
         assertThatThrownBy(() -> assertThat(run).isLinearizable())
                 .hasMessageContaining("n1 has exited on every start since the kill at 2.")
                 .hasMessageContaining("Its exit code is 1")
-                .hasMessageContaining("FileAlreadyExistsException");
+                .hasMessageContaining("FileAlreadyExistsException")
+                .hasMessageContaining("refused: other processes cannot be simulated: true, tried by n1 in ");
+        assertThat(run.verdict()).hasToString("INVALID");
         assertThat(run.folder().resolve("history.jsonl"))
                 .content()
                 .contains("ended with exit code 1 before it accepted a client")
