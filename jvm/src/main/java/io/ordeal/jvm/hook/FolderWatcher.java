@@ -90,6 +90,7 @@ public final class FolderWatcher implements WatchService {
 
     @Override
     public @Nullable WatchKey poll(long timeout, TimeUnit unit) throws InterruptedException {
+        requireOpen();
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

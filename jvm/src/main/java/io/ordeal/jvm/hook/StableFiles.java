@@ -1,5 +1,7 @@
 package io.ordeal.jvm.hook;
 
+import java.io.File;
+import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.attribute.FileTime;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Replaces what the file system of the machine decides: the order of listings, the numbers of files, and most of their times. */
 public final class StableFiles {
     /** The kernel takes the times of files from a clock that lags. */
-    private static final long LAG_MILLIS = 2000;
+    private static final long LAG_MILLIS = 50;
 
     /** The files on simulated disks, by the number of their inode. */
     private static final Map<Long, Identity> KNOWN = new TreeMap<>();
@@ -102,14 +104,38 @@ public final class StableFiles {
     }
 
     /** Returns the creation time that programs see. */
-    public static FileTime creationTime(FileTime real, long device, long inode) {
+    public static FileTime creationTime(FileTime real, FileTime modified, long device, long inode) {
         Identity found = find(device, inode);
-        return found == null ? real : FileTime.fromMillis(found.createdMillis());
+        return found == null ? otherTime(real, modified) : FileTime.fromMillis(found.createdMillis());
     }
 
     /** Returns the time of the last access or status change. If the kernel has set it, that is the modification time. */
-    public static FileTime otherTime(FileTime real, FileTime modified, long device, long inode) {
-        boolean ofKernel = real.toMillis() >= began - LAG_MILLIS && real.toMillis() <= System.currentTimeMillis();
-        return ofKernel && find(device, inode) != null ? modified : real;
+    public static FileTime otherTime(FileTime real, FileTime modified) {
+        return Machine.simulatesFiles() && isOfKernel(real.toMillis()) ? modified : real;
+    }
+
+    private static boolean isOfKernel(long millis) {
+        return millis >= began - LAG_MILLIS && millis <= System.currentTimeMillis();
+    }
+
+    /**
+     * A program is about to read the times of a file. The disks do not see writes to mapped memory, or to the other folders of a
+     * node. If the kernel has set the modification time, the present time of the node replaces it.
+     */
+    public static void beforeReadingTimes(Object path) throws Exception {
+        if (!Machine.simulatesFiles()) {
+            return;
+        }
+        var file = new File(ProcessPaths.resolve(path.toString()));
+        if (file.getPath().startsWith(ProcessPaths.ROOT + "/")) {
+            FileCalls.unseen(() -> isOfKernel(file.lastModified())
+                    && isSimulated(file)
+                    && file.setLastModified(Math.max(0, Machine.currentTimeMillis())));
+        }
+    }
+
+    /** The working folder of a node has links to files of the project. */
+    private static boolean isSimulated(File file) throws IOException {
+        return file.getCanonicalPath().startsWith(ProcessPaths.real(ProcessPaths.ROOT) + "/");
     }
 }

@@ -87,13 +87,16 @@ final class WatchedFolder implements WatchKey {
             valid = false;
         }
         before.keySet().stream().filter(name -> !entries.containsKey(name)).forEach(name -> add(ENTRY_DELETE, name));
-        entries.forEach((name, now) -> compare(name, before.get(name), now));
+        entries.forEach((name, now) -> compare(name, before, now));
     }
 
-    private void compare(Path name, @Nullable BasicFileAttributes before, BasicFileAttributes now) {
+    private void compare(Path name, SortedMap<Path, BasicFileAttributes> earlier, BasicFileAttributes now) {
+        BasicFileAttributes before = earlier.get(name);
         if (before == null || !Objects.equals(before.fileKey(), now.fileKey())) {
             add(ENTRY_CREATE, name);
-            if (now.isRegularFile() && now.size() > 0) {
+            boolean renamed = earlier.values().stream()
+                    .anyMatch(old -> Objects.equals(old.fileKey(), now.fileKey()) && old.size() == now.size());
+            if (now.isRegularFile() && now.size() > 0 && !renamed) {
                 add(ENTRY_MODIFY, name);
             }
         } else if (!now.isDirectory()

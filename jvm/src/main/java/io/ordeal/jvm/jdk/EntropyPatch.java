@@ -36,6 +36,17 @@ final class EntropyPatch {
                     (code, call) -> code.lconst_1()
                             .invokespecial(call.owner().asSymbol(), "<init>", MethodTypeDesc.of(CD_void, CD_long)));
         }
+        // RSA keeps the random factor that hides its timing in a cache, and the factor does not change the result.
+        ClassDesc random = ClassDesc.of("java.util.Random");
+        patch.replaceCalls(
+                "sun/security/rsa/RSACore$BlindingParameters",
+                "java/math/BigInteger.<init>(ILjava/util/Random;)V",
+                (code, call) -> code.pop()
+                        .new_(random)
+                        .dup()
+                        .lconst_1()
+                        .invokespecial(random, "<init>", MethodTypeDesc.of(CD_void, CD_long))
+                        .with(call));
         // Programs derive keys from a SHA1PRNG that they have seeded, so the simulation only seeds the others.
         patch.atStart(SECURE, "nextBytes([B)V", EntropyPatch::useSha1);
         patch.replaceCalls(SHA1, SHA1 + ".engineNextBytes", (code, call) -> {

@@ -16,12 +16,14 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What programs learn about folders and files does not depend on the file system of the machine. */
 final class FolderPatch {
     private static final String HOOK = "StableFiles";
     private static final String ITERATOR = "sun/nio/fs/UnixDirectoryStream$UnixDirectoryIterator";
     private static final String ATTRIBUTES = "sun/nio/fs/UnixFileAttributes";
+    private static final String VIEWS = "sun/nio/fs/UnixFileAttributeViews$";
     private static final String TIME = "Ljava/nio/file/attribute/FileTime;";
     private static final ClassDesc QUEUE = ClassDesc.of("java.util.Queue");
     private static final ClassDesc WATCHER = ClassDesc.of("io.ordeal.jvm.hook.FolderWatcher");
@@ -41,6 +43,7 @@ final class FolderPatch {
                 (code, call) -> machine(code, "isSimulated", "()Z")
                         .ifThenElse(simulated -> nextName(simulated, call), real -> real.with(call)));
         declareAttributes(patch);
+        declareTimes(patch);
         declareWatcher(patch);
     }
 
@@ -69,22 +72,44 @@ final class FolderPatch {
         });
         ClassDesc attributes = ClassDesc.ofInternalName(ATTRIBUTES);
         for (String number : List.of("dev", "ino")) {
-            patch.replaceCalls("sun/nio/fs/UnixFileAttributeViews$Unix", ATTRIBUTES + "." + number, (code, _) -> {
+            patch.replaceCalls(VIEWS + "Unix", ATTRIBUTES + "." + number, (code, _) -> {
                 code.dup().invokevirtual(attributes, "dev", MethodTypeDesc.of(CD_long));
                 code.dup2_x1().pop2().invokevirtual(attributes, "ino", MethodTypeDesc.of(CD_long));
                 hook(code, HOOK, number.equals("dev") ? "device" : "inode", "(JJ)J");
             });
         }
+    }
+
+    private static void declareTimes(Patch patch) {
         patch.atReturn(
                 ATTRIBUTES,
                 "creationTime()" + TIME,
-                code -> hook(identity(code), HOOK, "creationTime", "(" + TIME + "JJ)" + TIME));
+                code -> hook(identity(modified(code)), HOOK, "creationTime", "(" + TIME + TIME + "JJ)" + TIME));
         for (String method : List.of("lastAccessTime", "ctime")) {
-            patch.atReturn(ATTRIBUTES, method + "()" + TIME, code -> {
-                code.aload(0).invokevirtual(attributes, "lastModifiedTime", MethodTypeDesc.ofDescriptor("()" + TIME));
-                hook(identity(code), HOOK, "otherTime", "(" + TIME + TIME + "JJ)" + TIME);
-            });
+            patch.atReturn(
+                    ATTRIBUTES,
+                    method + "()" + TIME,
+                    code -> hook(modified(code), HOOK, "otherTime", "(" + TIME + TIME + ")" + TIME));
         }
+        patch.atStart(
+                "java/io/UnixFileSystem", "getLastModifiedTime(Ljava/io/File;)J", code -> beforeReading(code.aload(1)));
+        Consumer<CodeBuilder> ofView = code -> beforeReading(code.aload(0)
+                .getfield(ClassDesc.ofInternalName(VIEWS + "Basic"), "file", ClassDesc.of("sun.nio.fs.UnixPath")));
+        patch.atStart(VIEWS + "Basic", "readAttributes()Ljava/nio/file/attribute/BasicFileAttributes;", ofView);
+        patch.atStart(VIEWS + "Posix", "readAttributes()L" + ATTRIBUTES + ";", ofView);
+    }
+
+    private static void beforeReading(CodeBuilder code) {
+        hook(code, HOOK, "beforeReadingTimes", "(Ljava/lang/Object;)V");
+    }
+
+    /** Pushes the modification time of the attributes whose method this is. */
+    private static CodeBuilder modified(CodeBuilder code) {
+        return code.aload(0)
+                .invokevirtual(
+                        ClassDesc.ofInternalName(ATTRIBUTES),
+                        "lastModifiedTime",
+                        MethodTypeDesc.ofDescriptor("()" + TIME));
     }
 
     /** Pushes the device and the inode of the attributes whose method this is. */

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.machine;
 
+import io.ordeal.jvm.hook.DescriptorTimes;
 import io.ordeal.jvm.hook.StableFiles;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class FileTimes {
 
     /** Sets the time of the file of a descriptor, which may have been renamed or deleted. */
     static void changed(int descriptor, long millis) {
-        set(new File("/proc/self/fd/" + descriptor), millis);
+        DescriptorTimes.set(descriptor, millis);
     }
 
     /** Sets the times of a new file or folder, and gives it a number. A link leaves those of its file as they are. */
