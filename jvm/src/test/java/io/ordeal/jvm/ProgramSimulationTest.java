@@ -98,7 +98,7 @@ class ProgramSimulationTest {
                 .singleElement()
                 .asString()
                 .containsPattern("n1: main .*WaitingProgram.main")
-                .containsPattern("n1: initializer .*Late.\\$clinit");
+                .containsPattern("n1: initializer .*Late.<clinit>");
     }
 
     /** Accepts connections, and answers each with a number. */

@@ -151,6 +151,21 @@ final class StaticState {
         assertThat(Named.class.getDeclaredMethods()).isEmpty();
     }
 
+    static final class Curious {
+        static final List<String> TRACED = Stream.of(new Throwable().getStackTrace())
+                .limit(2)
+                .map(StackTraceElement::getMethodName)
+                .toList();
+        static final List<String> WALKED = StackWalker.getInstance()
+                .walk(frames -> frames.limit(2)
+                        .map(StackWalker.StackFrame::getMethodName)
+                        .toList());
+    }
+
+    void initializerSeesItsCaller() {
+        assertThat(Curious.TRACED).isEqualTo(Curious.WALKED).containsExactly("<clinit>", "initializerSeesItsCaller");
+    }
+
     static final class Failing {
         static final int VALUE = Integer.parseInt("none");
     }

@@ -1,5 +1,6 @@
 package io.ordeal.jvm.hook;
 
+import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +69,10 @@ public final class PlatformThreads {
 
     /** Returns whether the current thread cannot leave its carrier, because the JVM has called some of the code on its stack. */
     public static boolean isPinned() {
-        return StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES)
-                .walk(frames -> frames.anyMatch(
-                        frame -> frame.isNativeMethod() || frame.getMethodName().equals("<clinit>")));
+        return StackWalker.getInstance(
+                        EnumSet.of(StackWalker.Option.SHOW_HIDDEN_FRAMES, StackWalker.Option.RETAIN_CLASS_REFERENCE))
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.isNativeMethod() || InitializerFrames.isRunByJvm(frame)));
     }
 
     // The rest replaces static methods, while a thread of a program runs.

@@ -3,6 +3,7 @@ package io.ordeal.jvm.jdk;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ final class SharedCodePatch {
 
     static void declare(Patch patch) {
         initialization(patch);
+        frames(patch);
         enums(patch);
         fields(patch);
         definitions(patch);
@@ -55,6 +57,28 @@ final class SharedCodePatch {
                         code.with(call),
                         "withoutInitializer",
                         "([Ljava/lang/reflect/Method;)[Ljava/lang/reflect/Method;"));
+    }
+
+    private static void frames(Patch patch) {
+        String hooks = "InitializerFrames";
+        String name = "(Ljava/lang/String;)Ljava/lang/String;";
+        String element = "java/lang/StackTraceElement";
+        String stack = "([L" + element + ";)[L" + element + ";";
+        ClassDesc type = ClassDesc.ofInternalName(element);
+        patch.atStart(element, "computeFormat()V", code -> {
+            code.aload(0).dup().getfield(type, "methodName", ConstantDescs.CD_String);
+            Patch.hook(code, hooks, "shownName", name).putfield(type, "methodName", ConstantDescs.CD_String);
+        });
+        patch.atReturn(element, "of" + stack, code -> Patch.hook(code, hooks, "shown", stack));
+        patch.atReturn(
+                "java/lang/StackFrameInfo",
+                "getMethodName()Ljava/lang/String;",
+                code -> Patch.hook(code, hooks, "shownName", name));
+        patch.atReturn(
+                "java/lang/StackStreamFactory",
+                "isReflectionFrame(" + A_CLASS + ")Z",
+                code -> Patch.hook(code.aload(0), hooks, "isLeftOut", "(" + A_CLASS + ")Z")
+                        .ior());
     }
 
     private static void enums(Patch patch) {

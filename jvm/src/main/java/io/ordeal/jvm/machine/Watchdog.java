@@ -2,7 +2,6 @@ package io.ordeal.jvm.machine;
 
 import static java.util.stream.Collectors.joining;
 
-import io.ordeal.jvm.hook.SharedCode;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -152,6 +151,6 @@ public final class Watchdog {
     /** Other threads may wait for the class of this initializer, and their stacks do not show why. */
     private static boolean initializes(Thread thread) {
         return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> List.of("<clinit>", SharedCode.INITIALIZER).contains(frame.getMethodName()));
+                .anyMatch(frame -> frame.getMethodName().equals("<clinit>"));
     }
 }
