@@ -23,6 +23,7 @@ final class Subjects {
         // Files
         ALL.put("files", FileSubject::new);
         ALL.put("names", NameSubject::new);
+        ALL.put("watches", WatchSubject::new);
 
         // Threads
         ALL.put("executors", _ -> new ExecutorSubject());
