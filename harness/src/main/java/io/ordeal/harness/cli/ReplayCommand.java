@@ -130,7 +130,6 @@ final class ReplayCommand extends Subcommand {
             out().println(versions);
         } else if (!same) {
             ReplayDifference.explain(again, out());
-            out().println("a simulated run must replay exactly: either the first one was cut short, or this is a bug");
             return again.verdict() == Verdict.INVALID ? code : CommandException.BROKEN;
         }
         return code;

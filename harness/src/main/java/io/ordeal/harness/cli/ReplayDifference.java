@@ -47,14 +47,15 @@ final class ReplayDifference {
         }
         Optional<ForkedRun> fork = Clusters.system(again.plan()).fork(again.plan(), () -> false);
         if (fork.isEmpty()) {
+            out.println("a simulated run must replay exactly: either the first one was cut short, or this is a bug");
             return;
         }
         out.println("running the seed again to find the cause");
         out.flush();
         try (ForkedRun run = fork.get()) {
             out.println(run.whyRunsDiffer()
-                    .orElse("Two more runs are alike. So the difference is rare, or something has changed since the"
-                            + " stored run, such as the jars, the JDK or a file outside $data."));
+                    .orElse("Two more runs are alike. So the stored run was cut short, or the difference is rare,"
+                            + " or something has changed since, such as the jars, the JDK or a file outside $data."));
         } catch (IOException e) {
             out.println("A further run has failed: " + e.getMessage());
         }

@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Puts into words what two runs did at a decision at which they differ. A decision is null if its details were not recorded. */
-record DecisionPair(@Nullable Decision one, @Nullable Decision other) {
+record DecisionPair(@Nullable DecisionDetails one, @Nullable DecisionDetails other) {
     private static final int FRAMES_SHOWN = 12;
     private static final String OWN_FRAMES = "io.ordeal.jvm.";
     private static final Pattern OF_JDK = Pattern.compile("^(java|javax|jdk|sun)[.]");
 
     /** Returns the time and the kind of the difference, as the rest of a sentence. */
     String headline() {
-        Decision known = one == null ? other : one;
+        DecisionDetails known = one == null ? other : one;
         if (known == null) {
             return ". Neither run has recorded its details.";
         }
@@ -25,7 +25,7 @@ record DecisionPair(@Nullable Decision one, @Nullable Decision other) {
         return ", after %s ms: %s".formatted(known.nanos() / 1_000_000, what);
     }
 
-    private static String contrast(Decision one, Decision other) {
+    private static String contrast(DecisionDetails one, DecisionDetails other) {
         if (one.activity() instanceof Resumes first && other.activity() instanceof Resumes second) {
             return !one.actor().equals(other.actor())
                     ? "another thread goes on."
@@ -80,7 +80,7 @@ record DecisionPair(@Nullable Decision one, @Nullable Decision other) {
         return lines;
     }
 
-    private static String describe(@Nullable Decision own, @Nullable Decision opposite) {
+    private static String describe(@Nullable DecisionDetails own, @Nullable DecisionDetails opposite) {
         if (own == null) {
             return "not recorded";
         }
@@ -98,7 +98,7 @@ record DecisionPair(@Nullable Decision one, @Nullable Decision other) {
     }
 
     /** Returns the frames of the program, with the one method of the JDK that it has called. */
-    private static List<String> frames(@Nullable Decision decision) {
+    private static List<String> frames(@Nullable DecisionDetails decision) {
         if (decision == null || decision.stack() == null) {
             return List.of();
         }

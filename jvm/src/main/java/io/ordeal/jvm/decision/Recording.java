@@ -15,7 +15,7 @@ import java.util.SortedMap;
  */
 public record Recording(
         long[] marks,
-        SortedMap<Integer, Decision> details,
+        SortedMap<Integer, DecisionDetails> details,
         SortedMap<String, Integer> machineFiles,
         boolean firstInJvm,
         boolean failed,

@@ -2,7 +2,7 @@ package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.decision.Activity;
 import io.ordeal.jvm.decision.Comparison;
-import io.ordeal.jvm.decision.Decision;
+import io.ordeal.jvm.decision.DecisionDetails;
 import io.ordeal.jvm.decision.Recording;
 import io.ordeal.jvm.decision.Watch;
 import io.ordeal.jvm.disk.FileDescription;
@@ -63,8 +63,8 @@ public final class Decisions {
             @Nullable String thread,
             Supplier<String> what,
             @Nullable List<StackTraceElement> stack) {
-        Decision decision() {
-            return new Decision(
+        DecisionDetails decision() {
+            return new DecisionDetails(
                     now,
                     thread == null ? host : host + "'s thread \"" + thread + "\"",
                     what instanceof Activity activity ? activity : new Activity.Other(what.get()),
@@ -190,7 +190,7 @@ public final class Decisions {
 
     /** Returns what has been recorded. */
     public Recording recording() {
-        var details = new TreeMap<Integer, Decision>();
+        var details = new TreeMap<Integer, DecisionDetails>();
         notes.forEach(note -> details.put(note.index(), note.decision()));
         return new Recording(
                 Arrays.copyOf(marks, count), details, new TreeMap<>(machineFiles), firstInJvm, failed, lackedMemory);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param actor such as {@code n1's thread "main"}
  * @param stack null unless the run has watched this decision; empty if the thread has not begun or has ended
  */
-public record Decision(
+public record DecisionDetails(
         long nanos,
         String actor,
         Activity activity,
