@@ -9,13 +9,17 @@ import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.foreign.Linker;
 import java.lang.reflect.Proxy;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.rmi.RemoteException;
 import java.rmi.registry.LocateRegistry;
 import java.time.Duration;
@@ -24,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.prefs.Preferences;
 import java.util.stream.Stream;
-import javax.naming.NamingException;
+import javax.naming.NameNotFoundException;
 import javax.naming.directory.InitialDirContext;
 import jdk.jfr.FlightRecorder;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -66,7 +70,7 @@ class BoundaryTest {
         }
     }
 
-    @SuppressWarnings("BanJNDI") // The lookup is refused.
+    @SuppressWarnings("BanJNDI") // The lookups stay in the simulation.
     static final class Attempts {
 
         private static final NodeName N1 = new NodeName("n1");
@@ -102,14 +106,35 @@ class BoundaryTest {
                     "native code cannot be simulated: socket");
         }
 
-        void usesNeitherRmiNorDns() {
+        void usesNoRmi() {
             isRefused(() -> LocateRegistry.createRegistry(0), RemoteException.class, "RMI cannot be simulated");
             assertThatThrownBy(() -> LocateRegistry.getRegistry("localhost").list())
                     .hasMessage("RMI cannot be simulated");
-            isRefused(
-                    () -> new InitialDirContext().getAttributes("dns://localhost/n1"),
-                    NamingException.class,
-                    "DNS queries through JNDI cannot be simulated");
+        }
+
+        void asksTheSimulatedNameServer() throws Exception {
+            start();
+            var dns = new InitialDirContext();
+            assertThat(dns.getAttributes("dns:/N2", new String[] {"A"}).get("A").get())
+                    .isEqualTo("10.0.0.3");
+            assertThat(dns.getAttributes("dns:/2.0.0.10.in-addr.arpa")
+                            .get("PTR")
+                            .get())
+                    .isEqualTo("n1.");
+            assertThat(dns.getAttributes("dns:/n1", new String[] {"AAAA"}).size())
+                    .isZero();
+            assertThatThrownBy(() -> dns.getAttributes("dns:/n3")).isInstanceOf(NameNotFoundException.class);
+        }
+
+        void readsTheNameFilesOfItsOwnHost() throws IOException {
+            String hosts = "127.0.0.1 localhost\n10.0.0.1 test\n";
+            assertThat(Files.readString(Path.of("/etc/hosts"))).isEqualTo(hosts);
+            assertThat(new File("/etc/hosts").length()).isEqualTo(hosts.length());
+            try (var name = new RandomAccessFile("/etc/hostname", "r");
+                    var resolver = new FileInputStream("/etc/resolv.conf")) {
+                assertThat(name.readLine()).isEqualTo("test");
+                assertThat(resolver).hasContent("nameserver 127.0.0.11");
+            }
         }
 
         void startsNoRealThread() throws Exception {

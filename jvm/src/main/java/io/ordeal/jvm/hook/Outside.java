@@ -28,13 +28,16 @@ public final class Outside {
         Object handle(Object signal, Object handler);
 
         void raise(Object signal);
+
+        /** Returns the real path of a file that the host has in place of one in {@code /etc}. */
+        String hostFile(String name);
     }
 
     public static void install(@Nullable Guard next) {
         guard = next;
     }
 
-    private static Guard guard() {
+    static Guard guard() {
         return Objects.requireNonNull(guard, "no simulation runs");
     }
 

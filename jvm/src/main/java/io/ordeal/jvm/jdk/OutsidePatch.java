@@ -106,13 +106,6 @@ final class OutsidePatch {
                 .at("java.rmi", "sun/rmi/transport/LiveRef", "exportObject(Lsun/rmi/transport/Target;)V");
         new Refused(patch, "RMI", "java/rmi/ConnectIOException")
                 .at("java.rmi", "sun/rmi/transport/tcp/TCPChannel", "newConnection()Lsun/rmi/transport/Connection;");
-        String dns = "com/sun/jndi/dns/";
-        new Refused(patch, "DNS queries through JNDI", "javax/naming/CommunicationException")
-                .at("jdk.naming.dns", dns + "DnsClient", "query(L%1$sDnsName;IIZZ)L%1$sResourceRecords;".formatted(dns))
-                .at(
-                        "jdk.naming.dns",
-                        dns + "DnsClient",
-                        "queryZone(L%1$sDnsName;IZ)L%1$sResourceRecords;".formatted(dns));
         patch.atStart(
                 "sun/nio/ch/InheritedChannel",
                 "getChannel()Ljava/nio/channels/Channel;",
@@ -162,7 +155,7 @@ final class OutsidePatch {
         return hook(code, HOOK, "refuse", "(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;");
     }
 
-    private static boolean hasModule(String name) {
+    static boolean hasModule(String name) {
         return ModuleFinder.ofSystem().find(name).isPresent();
     }
 

@@ -19,6 +19,7 @@ final class Subjects {
         all.add(FigurePatch::declare);
         all.add(FileHooks::declare);
         all.add(InterfacePatch::declare);
+        all.add(NamePatch::declare);
         all.add(OutsidePatch::declare);
         all.add(PathPatch::declare);
         all.add(RandomPatch::declare);

@@ -19,6 +19,10 @@ record UdpPacket(UdpSocket origin, Datagram datagram, InetSocketAddress to, int 
         Host from = origin.host();
         VirtualNetwork network = from.network();
         InetAddress address = to.getAddress();
+        if (to.equals(NameServer.ADDRESS)) {
+            NameServer.answer(network, datagram.bytes()).ifPresent(answer -> origin.deliver(new Datagram(to, answer)));
+            return;
+        }
         if (!address.isMulticastAddress() && !Host.isBroadcast(address)) {
             Host target = network.route(from, address);
             if (target != null) {
