@@ -9,16 +9,21 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the example of the page about simulations as it is printed, with the seed that the page names. */
 @Isolated("sets system properties")
 class SimulationManualControl {
+
+    private static final Path PAGE = Path.of("../docs/simulation.md");
+    private static final String WITH_BUG = "3.9.3";
 
     private static String first(String regex, String text) {
         return Pattern.compile(regex, Pattern.DOTALL)
@@ -29,25 +34,40 @@ class SimulationManualControl {
                 .group(1);
     }
 
-    @Test
-    void exampleFailsWithTheSeedOfThePage(@TempDir Path folder) throws Exception {
-        String page = Files.readString(Path.of("../docs/simulation.md"));
-        Path source = Files.writeString(folder.resolve("ZooKeeperTest.java"), first("```java\n(.*?)```", page));
+    /** Compiles the example with a version of ZooKeeper, and performs it with these properties. */
+    private static void perform(String version, Path folder, Map<String, String> properties) throws Exception {
+        String code = first("```java\n(.*?)```", Files.readString(PAGE)).replace(WITH_BUG, version);
+        Path source = Files.writeString(folder.resolve("ZooKeeperTest.java"), code);
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-proc:none", "-cp", PatchedJdk.classPath(), source.toString()))
                 .isZero();
         var before = (Properties) System.getProperties().clone();
         try {
             System.setProperty("java.class.path", before.getProperty("java.class.path") + File.pathSeparator + folder);
-            System.setProperty("ordeal.seed", first("-Dordeal.seed=(\\d+)", page));
             System.setProperty(BuildEnvironment.STORE, folder.resolve("store").toString());
-            var test = new SimulatedTest(new UserTest("ZooKeeperTest", "keepsWhatItHasAcknowledged"), List.of());
-            assertThatThrownBy(test::perform)
-                    .isInstanceOf(AssertionError.class)
-                    .hasMessageContaining("every read that begins later must return")
-                    .hasMessageNotContaining("does not repeat");
+            properties.forEach(System::setProperty);
+            new SimulatedTest(new UserTest("ZooKeeperTest", "keepsWhatItHasAcknowledged"), List.of()).perform();
         } finally {
             System.setProperties(before);
         }
+    }
+
+    /** If this passes no longer, run the example without a seed, and put the seed of its failure into the page. */
+    @Test
+    void exampleFailsWithTheSeedOfThePage(@TempDir Path folder) throws Exception {
+        String seed = first("-Dordeal.seed=(\\d+)", Files.readString(PAGE));
+
+        assertThatThrownBy(() -> perform(WITH_BUG, folder, Map.of("ordeal.seed", seed)))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("every read that begins later must return")
+                .hasMessageNotContaining("does not repeat");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "ordeal.scale", matches = "[2-9]|\\d\\d+")
+    void fixedVersionPassesAndRepeatsInTwoJvms(@TempDir Path folder) throws Exception {
+        String seeds = Integer.toString(2 * Integer.getInteger("ordeal.scale"));
+
+        perform("3.9.4", folder, Map.of("ordeal.seed", "1", "ordeal.seeds", seeds, "ordeal.repeat", "true"));
     }
 }
