@@ -101,8 +101,9 @@ public final class ProgramNodes {
 
     private IllegalStateException notStarted(NodeName node, String what) {
         String output = DEEP_FRAMES.matcher(simulation.output(node.value())).replaceAll("$1\t...\n");
-        return new IllegalStateException("%s %s; it has printed:\n%s"
-                .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN))));
+        String message = "%s %s; it has printed:\n%s"
+                .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN)));
+        return new IllegalStateException(simulation.boundary().refusals().appendTo(message));
     }
 
     private static String howEnded(SimulatedProcess process) {
