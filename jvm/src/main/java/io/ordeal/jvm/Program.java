@@ -149,10 +149,11 @@ public record Program(
                 Artifacts.classPath(jars).stream().map(Path::toAbsolutePath).toList();
         SimulatedProcess process = simulation.process(host);
         Properties all = process.properties();
-        all.putAll(NodeDefaults.properties(classPath));
+        NodeDefaults.setProperties(all, classPath, (mainClass + " " + String.join(" ", given)).strip());
         all.putAll(folders.properties());
         all.putAll(jvm.properties());
         properties.forEach((name, value) -> all.setProperty(name, filled.apply(value)));
+        NodeDefaults.setEnvironment(process.state(), host);
         folders.applyTo(process.state());
         jvm.applyTo(process.state());
         simulation.start(process, "main", () -> {

@@ -1,10 +1,12 @@
 package io.ordeal.jvm;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ordeal.jvm.hook.ProcessState;
 import io.ordeal.jvm.jdk.PatchedJdk;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.nemesis.topology.NodeName;
@@ -97,9 +99,16 @@ class ProcessStateTest {
 
         static void nativeLibrary(Path data) throws Exception {
             Path copy = Path.of(System.getProperty("java.io.tmpdir"), "unpacked.so");
-            Files.copy(Path.of(System.getProperty("java.home"), "lib", "libsyslookup.so"), copy);
+            // The JDK's library looks for others beside itself, which this copy must not.
+            String library =
+                    Files.readString(Path.of(System.getProperty("java.home"), "lib", "libsyslookup.so"), ISO_8859_1);
+            Files.writeString(copy, library.replace("$ORIGIN", "/absent"), ISO_8859_1);
             Runtime.class.getMethod("load", String.class).invoke(Runtime.getRuntime(), copy.toString());
-            print(Files.readString(Path.of("/proc/self/maps")).contains("/unpacked.so"));
+            print(Files.readAllLines(Path.of("/proc/self/maps")).stream()
+                    .filter(line -> line.endsWith("/unpacked.so"))
+                    .map(line -> line.substring(line.indexOf('/')))
+                    .distinct()
+                    .count());
         }
 
         static void figures(Path data) throws Exception {
@@ -135,6 +144,11 @@ class ProcessStateTest {
             } catch (AssertionError e) {
                 print("assertions");
             }
+        }
+
+        static void surroundings(Path data) {
+            print(System.getenv().keySet(), System.getenv("HOSTNAME"), System.getenv("CLASSPATH") != null);
+            print(System.getProperty("ordeal.mine"), System.getProperties().containsKey("ordeal.mine"));
         }
 
         static void loaders(Path data) throws Exception {
@@ -228,16 +242,18 @@ class ProcessStateTest {
             assertThat(ProgramSimulation.current().disk().isUsed("n1")).isTrue();
         }
 
-        void nativeLibraryLoadsFromTemporaryFolder() throws Exception {
-            assertThat(oneStart(program("nativeLibrary"))).containsExactly("true");
+        void eachStartLoadsItsOwnCopyOfUnpackedLibrary() throws Exception {
+            assertThat(threeStarts(program("nativeLibrary"), program("nativeLibrary")))
+                    .containsExactly(List.of("1"), List.of("2"), List.of("3"));
         }
 
         void figuresAreFixedAndEachStartHasItsNumber() throws Exception {
             List<List<String>> printed = threeStarts(program("figures"), program("figures"));
             assertThat(printed.get(2))
-                    .containsExactly("103@n1", "103", "true", "50", "false", "3221225472", "256", "768", "0.1", "0");
-            assertThat(printed.get(0)).startsWith("101@n1");
-            assertThat(printed.get(1)).startsWith("102@n2");
+                    .containsExactly(
+                            "5000003@n1", "5000003", "true", "50", "false", "3221225472", "256", "768", "0.1", "0");
+            assertThat(printed.get(0)).startsWith("5000001@n1");
+            assertThat(printed.get(1)).startsWith("5000002@n2");
         }
 
         void optionsHoldOnlyForTheirNode() throws Exception {
@@ -263,6 +279,14 @@ class ProcessStateTest {
             assertThat(printed.get(1))
                     .containsExactly(
                             "false", "false", "false", "1024", "4", "null", "en_US", "UTC", "null", "no assertions");
+        }
+
+        void settingsOfRealJvmCanBeAskedForButAreNotListed() throws Exception {
+            ProcessState.leave();
+            System.setProperty("ordeal.mine", "set");
+            ProcessState.enter();
+            assertThat(oneStart(program("surroundings")))
+                    .containsExactly("[HOME, HOSTNAME, PATH, PWD, TMPDIR]", "n1", "true", "set", "false");
         }
 
         void systemClassLoaderLoadsProgram() throws Exception {

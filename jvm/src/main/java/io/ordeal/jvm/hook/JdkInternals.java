@@ -7,9 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.nio.channels.FileLock;
-import java.util.Timer;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Members of the JDK that only its own classes can use, and those of this package, which belong to {@code java.base} in a simulation. */
 public final class JdkInternals {
@@ -23,8 +21,6 @@ public final class JdkInternals {
     private static final VarHandle NEXT;
     private static final VarHandle DESCRIPTOR;
     private static final VarHandle COMMON_POOLS;
-    private static final AtomicInteger POOLS;
-    private static final AtomicInteger TIMERS;
     private static final MethodHandle UNBLOCK;
     private static final MethodHandle TAKE_LIST;
     private static final MethodHandle CARRIER;
@@ -45,8 +41,6 @@ public final class JdkInternals {
                     .findVarHandle(FileDescriptor.class, "fd", int.class);
             COMMON_POOLS = MethodHandles.privateLookupIn(ForkJoinPool.class, here)
                     .findStaticVarHandle(ForkJoinPool.class, "poolIds", int.class);
-            POOLS = counter(Class.forName("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
-            TIMERS = counter(Timer.class, "nextSerialNumber");
             UNBLOCK = inThread.findVirtual(type, "unblock", MethodType.methodType(void.class))
                     .asType(MethodType.methodType(void.class, Thread.class));
             TAKE_LIST = inThread.findStatic(type, "takeVirtualThreadListToUnblock", MethodType.methodType(type))
@@ -76,20 +70,12 @@ public final class JdkInternals {
 
     private JdkInternals() {}
 
-    private static AtomicInteger counter(Class<?> type, String name) throws ReflectiveOperationException {
-        return (AtomicInteger) MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                .findStaticVarHandle(type, name, AtomicInteger.class)
-                .get();
-    }
-
     /**
      * Lets the names of threads be the same in each simulation.
      *
      * @throws ExceptionInInitializerError if this JDK has other members; the cause names one
      */
     static void resetCounters() {
-        POOLS.set(1);
-        TIMERS.set(0);
         COMMON_POOLS.setVolatile(0);
     }
 

@@ -3,6 +3,7 @@ package io.ordeal.jvm.hook;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,11 @@ public final class JvmCalls {
     /** Returns the properties for a caller that reads one. */
     public static Properties properties(Properties ofJvm, String key) {
         Properties own = properties(ofJvm);
-        return Objects.equals(own.get(key), ofJvm.get(key)) || !Callers.isJdkInitializer() ? own : ofJvm;
+        Object value = own.get(key);
+        if (value == null && key.startsWith(ProcessState.UNLISTED)) {
+            return ofJvm;
+        }
+        return Objects.equals(value, ofJvm.get(key)) || !Callers.isJdkInitializer() ? own : ofJvm;
     }
 
     /** Returns whether a process has taken the properties. So do the other setters. */
@@ -39,6 +44,19 @@ public final class JvmCalls {
             process.properties = properties;
         }
         return process != null;
+    }
+
+    // The environment
+
+    public static Map<String, String> environment(Map<String, String> ofJvm) {
+        ProcessState process = ProcessState.current();
+        return process == null || process.environment == null ? ofJvm : process.environment;
+    }
+
+    /** The variables of the JVM are not listed, but a node can ask for one by its name. */
+    public static @Nullable String variable(@Nullable String ofJvm, String name) {
+        ProcessState process = ProcessState.current();
+        return process == null || process.environment == null ? ofJvm : process.environment.getOrDefault(name, ofJvm);
     }
 
     // Standard streams

@@ -178,14 +178,19 @@ public final class Machine {
     }
 
     /** A program makes a step: a loop begins anew, or it uses something that threads may share. After many, others get their turn. */
-    @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
     public static void step() {
         if (--patience < 0) {
-            granted += PATIENCE - patience;
-            patience = PATIENCE;
-            if (insideProgram() != null) {
-                Thread.yield();
-            }
+            giveWay();
+        }
+    }
+
+    /** This is a method of its own so that the quick compiler inlines {@link #step}. */
+    @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
+    private static void giveWay() {
+        granted += PATIENCE - patience;
+        patience = PATIENCE;
+        if (insideProgram() != null) {
+            Thread.yield();
         }
     }
 
@@ -255,11 +260,6 @@ public final class Machine {
     public static long nextThreadId(long real, Thread thread) {
         Simulator inside = thread.isVirtual() ? inside() : null;
         return inside == null ? real : inside.nextThreadId();
-    }
-
-    static String nextThreadName() {
-        Simulator inside = inside();
-        return inside == null ? "" : inside.nextThreadName();
     }
 
     // The network

@@ -3,6 +3,7 @@ package io.ordeal.jvm.hook;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ public final class ProcessPaths {
     /** The real path of {@link #ROOT}; null before the first simulation. */
     private static @Nullable String realRoot;
 
+    private static int libraries;
+
     private ProcessPaths() {}
 
     /** Lets {@link #ROOT} lead to a folder, which is given by its real path. */
@@ -37,7 +40,7 @@ public final class ProcessPaths {
     /** Returns a canonical path as a node sees it. The disks see the real one. */
     public static String shown(String real) {
         ProcessState process = ProcessState.current();
-        return process == null || process.workingFolder == null || realRoot == null || !Machine.simulatesFiles()
+        return process == null || process.temporaryFolder == null || realRoot == null || !Machine.simulatesFiles()
                 ? real
                 : replace(real, realRoot, ROOT);
     }
@@ -51,9 +54,24 @@ public final class ProcessPaths {
         return shown.equals(path) ? real : shown.getBytes(names());
     }
 
-    /** Returns the real path of a native library: the JVM remembers by name which ones it has loaded. */
-    public static String real(String shown) {
-        return realRoot == null ? shown : replace(shown, ROOT, realRoot);
+    /**
+     * Returns the path from which the JVM loads a native library. It remembers libraries by their paths, so that must be a real one. It also keeps them loaded,
+     * and would crash if the next start of the node unpacked one into the same file. So it gets a copy, unless the library looks for others beside itself.
+     */
+    public static String library(String shown) throws Exception {
+        String root = realRoot;
+        if (root == null || !shown.startsWith(ROOT + "/")) {
+            return shown;
+        }
+        Path real = Path.of(replace(shown, ROOT, root));
+        return FileCalls.unseen(() -> {
+            if (!Files.isRegularFile(real)
+                    || Files.readString(real, StandardCharsets.ISO_8859_1).contains("$ORIGIN")) {
+                return real.toString();
+            }
+            Path folder = Files.createDirectories(Path.of(root, "loaded libraries", Integer.toString(libraries++)));
+            return Files.copy(real, folder.resolve(real.getFileName())).toString();
+        });
     }
 
     private static String replace(String path, String folder, String other) {

@@ -3,6 +3,7 @@ package io.ordeal.jvm.hook;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -14,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessState {
 
-    private static final int FIRST_PID = 100;
+    /** A process that lacks a property with this prefix gets that of the JVM when it asks by name. */
+    public static final String UNLISTED = "ordeal.";
+
+    /** Linux gives no process such a number, so that native code and {@code /proc} find no other process under it. */
+    private static final int FIRST_PID = 5_000_000;
 
     /** How many processes the simulation has made. */
     private static int count;
@@ -41,6 +46,10 @@ public final class ProcessState {
 
     @Nullable
     ClassLoader loader;
+
+    /** Null if the process uses that of the JVM. */
+    @Nullable
+    Map<String, String> environment;
 
     long heapBytes = Runtime.getRuntime().maxMemory();
     int processors = Machine.PROCESSORS;
@@ -89,13 +98,18 @@ public final class ProcessState {
         return properties;
     }
 
+    /** Sets the environment variables that the process can list. */
+    public void useEnvironment(Map<String, String> variables) {
+        environment = Collections.unmodifiableMap(variables);
+    }
+
     /** Sets the loader that the process sees as the system class loader. */
     public void useLoader(ClassLoader system) {
         loader = system;
     }
 
-    /** Sets the absolute paths of the folders for relative paths and for temporary files. */
-    public void useFolders(String working, String temporary) {
+    /** Sets the absolute paths of the folders for relative paths and for temporary files. Without a working folder, it uses that of the JVM. */
+    public void useFolders(@Nullable String working, String temporary) {
         workingFolder = working;
         temporaryFolder = temporary;
     }

@@ -53,7 +53,8 @@ public final class ClassRewriter {
             "java/lang/Runtime.availableProcessors()I", MACHINE,
             "java/lang/Thread.onSpinWait()V", MACHINE);
 
-    private static final Set<String> NAMES = CALLS.keySet().stream()
+    /** The names of those methods. */
+    static final Set<String> NAMES = CALLS.keySet().stream()
             .map(call -> call.substring(call.indexOf('.') + 1, call.indexOf('(')))
             .collect(toSet());
 

@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +80,7 @@ final class JdkPatcher {
     /** The names of the members whose uses are replaced. */
     private final Set<String> names;
 
+    private final AddedUses uses = new AddedUses();
     private final Set<String> missing = new TreeSet<>();
 
     private JdkPatcher(List<Patch> patches, Path folder) {
@@ -88,6 +89,7 @@ final class JdkPatcher {
         this.named = patches.stream().flatMap(Patch::classes).collect(toSet());
         this.names = patches.stream().flatMap(patch -> patch.names().stream()).collect(toSet());
         THREADS.forEach(name -> missing.add("new thread in " + name));
+        ClassRewriter.NAMES.forEach(name -> missing.add("use of " + name));
     }
 
     /**
@@ -100,16 +102,20 @@ final class JdkPatcher {
         for (ModuleReference module : ModuleFinder.ofSystem().findAll()) {
             patcher.patch(module);
         }
+        patcher.writeHooks();
+        patcher.missing.addAll(patcher.uses.missing());
         patches.forEach(patch -> patcher.missing.addAll(patch.missing()));
         if (!patcher.missing.isEmpty()) {
-            throw new IllegalStateException(
-                    "programs can only be simulated on JDK 25 for Linux; Java %s for %s has no %s"
-                            .formatted(
-                                    Runtime.version(),
-                                    System.getProperty("os.name"),
-                                    String.join(", no ", patcher.missing).replace('/', '.')));
+            throw refusal(patcher.missing);
         }
-        patcher.writeHooks();
+    }
+
+    static IllegalStateException refusal(Collection<String> missing) {
+        return new IllegalStateException("programs can only be simulated on JDK 25 for Linux; Java %s for %s has no %s"
+                .formatted(
+                        Runtime.version(),
+                        System.getProperty("os.name"),
+                        String.join(", no ", missing).replace('/', '.')));
     }
 
     private void patch(ModuleReference reference) throws IOException {
@@ -121,6 +127,7 @@ final class JdkPatcher {
                     byte[] original = found.get().readAllBytes();
                     byte[] patched = patch(module, name, original);
                     if (!Arrays.equals(patched, original)) {
+                        uses.add(patched, original);
                         write(module, name, patched);
                     }
                 }
@@ -158,7 +165,10 @@ final class JdkPatcher {
         boolean rewritten = false;
         for (PoolEntry entry : classFile.parse(original).constantPool()) {
             if (entry instanceof MemberRefEntry member) {
-                rewritten |= rewriter.mayReplace(member);
+                if (rewriter.mayReplace(member)) {
+                    rewritten = true;
+                    missing.remove("use of " + member.name());
+                }
                 if (names.contains(member.name().stringValue())) {
                     members.add(member);
                 }
@@ -187,7 +197,9 @@ final class JdkPatcher {
         for (var hook : OwnClasses.in(OwnClasses.HOOKS).entrySet()) {
             ClassModel model = classFile.parse(hook.getValue());
             boolean isThread = model.superclass().orElseThrow().name().equalsString(THREAD_PARENT);
-            write(BASE, hook.getKey(), isThread ? extendVirtualThread(model) : seeVirtualThreads(model));
+            byte[] bytes = isThread ? extendVirtualThread(model) : seeVirtualThreads(model);
+            uses.add(bytes, null);
+            write(BASE, hook.getKey(), bytes);
         }
     }
 
@@ -216,9 +228,5 @@ final class JdkPatcher {
                             }
                         })
                         .andThen(ClassRewriter.superclass(VIRTUAL_THREAD)));
-    }
-
-    static CodeBuilder hook(CodeBuilder code, String method, String type) {
-        return Patch.machine(code, method, type);
     }
 }

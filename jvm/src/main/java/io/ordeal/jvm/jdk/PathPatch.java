@@ -20,7 +20,7 @@ final class PathPatch {
         patch.atStart(
                 "jdk/internal/loader/NativeLibraries",
                 "loadLibrary(Ljava/lang/Class;Ljava/lang/String;Z)Ljdk/internal/loader/NativeLibrary;",
-                code -> translate(code.aload(2), "real", STRING).astore(2));
+                code -> translate(code.aload(2), "library", STRING).astore(2));
         patch.atReturn(
                 "java/io/File$TempDirectory", "location()" + FILE, code -> translate(code, "temporaryFolder", FILE));
         patch.replaceAccesses(

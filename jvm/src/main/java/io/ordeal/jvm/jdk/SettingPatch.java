@@ -6,6 +6,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.HashMap;
 import java.util.Hashtable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Lists the static fields of the JDK that each process has for itself: what a program can set for its whole JVM, and caches that hold its objects. */
@@ -35,6 +36,13 @@ final class SettingPatch {
         of("java/lang/Thread").unset("defaultUncaughtExceptionHandler");
         of("java/util/Locale").inherited("defaultLocale").unset("defaultDisplayLocale", "defaultFormatLocale");
         of("java/util/TimeZone").unset("defaultTimeZone");
+        of("java/time/zone/ZoneRulesProvider")
+                .copied("PROVIDERS", CopyOnWriteArrayList.class)
+                .copied("ZONES", ConcurrentHashMap.class)
+                .inherited("ZONE_IDS");
+        of("java/lang/IO").unset("br");
+        of("java/util/Timer").initialized("nextSerialNumber");
+        of("java/util/concurrent/Executors$DefaultThreadFactory").initialized("poolNumber");
         of("java/util/ResourceBundle").created("cacheList", ConcurrentHashMap.class);
         of("java/nio/file/spi/FileSystemProvider").initialized("installedProviders", "loadingProviders", "lock");
         of("java/beans/ThreadGroupContext").initialized("contexts");
@@ -79,6 +87,7 @@ final class SettingPatch {
                 .created("fileCache", HashMap.class)
                 .created("urlCache", HashMap.class);
         of("jdk/internal/net/http/HttpClientImpl").created("CLIENT_IDS", AtomicLong.class);
+        of("com/sun/net/httpserver/spi/HttpServerProvider").unset("provider");
         of("sun/net/httpserver/ServerConfig")
                 .initialized("idleTimerScheduleMillis", "idleIntervalMillis", "reqRspTimerScheduleMillis")
                 .initialized("maxConnections", "maxIdleConnections", "maxReqHeaders", "maxReqHeadersSize")
@@ -90,6 +99,8 @@ final class SettingPatch {
                 .initialized("props", "initialSecurityProperties")
                 .guarded();
         of("sun/security/jca/Providers").inherited("providerList").guarded();
+        of("sun/security/jca/JCAUtil").unset("def").guarded();
+        of("java/security/SecureRandom").unset("seedGenerator");
         of("javax/security/auth/login/Configuration").unset("configuration");
         of("javax/net/ssl/HttpsURLConnection").initialized("defaultHostnameVerifier", "defaultSSLSocketFactory");
         of("javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder").initialized("defaultFactory");
@@ -130,6 +141,7 @@ final class SettingPatch {
         of("javax/management/MBeanServerFactory").initialized("builder", "mBeanServerList");
         of("javax/management/MBeanServerDelegate").unset("oldStamp");
         of("java/rmi/server/RMISocketFactory").unset("factory", "defaultSocketFactory", "handler");
+        of("java/rmi/dgc/VMID").initialized("randomBytes");
         of("java/rmi/server/UID").initialized("hostUnique", "hostUniqueSet", "lastTime", "lastCount", "lock");
     }
 }

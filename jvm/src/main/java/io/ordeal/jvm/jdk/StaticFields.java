@@ -12,6 +12,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.Label;
@@ -91,6 +92,19 @@ final class StaticFields {
     StaticFields created(String field, Class<?> value) {
         ClassDesc made = ClassDesc.of(value.getName());
         add(field, (code, _) -> code.new_(made).dup().invokespecial(made, "<init>", MTD_void));
+        return this;
+    }
+
+    /** Adds a field that starts with a copy of the JVM's map or list. */
+    StaticFields copied(String field, Class<?> copy) {
+        ClassDesc made = ClassDesc.of(copy.getName());
+        ClassDesc given = Map.class.isAssignableFrom(copy) ? ConstantDescs.CD_Map : ConstantDescs.CD_Collection;
+        add(
+                field,
+                (code, fieldType) -> code.new_(made)
+                        .dup()
+                        .getstatic(type, field, fieldType)
+                        .invokespecial(made, "<init>", MethodTypeDesc.of(CD_void, given)));
         return this;
     }
 
@@ -217,11 +231,7 @@ final class StaticFields {
             code.return_();
             return;
         }
-        MethodModel initializer = model.methods().stream()
-                .filter(StaticFields::isInitializer)
-                .findAny()
-                .orElseThrow();
-        for (CodeElement element : initializer.code().orElseThrow()) {
+        for (CodeElement element : initializer(model)) {
             if (element instanceof FieldInstruction field
                     && field.opcode() == Opcode.PUTSTATIC
                     && field.owner().name().equalsString(name)) {
@@ -231,6 +241,14 @@ final class StaticFields {
                 code.with(element);
             }
         }
+    }
+
+    private CodeModel initializer(ClassModel model) {
+        return model.methods().stream()
+                .filter(StaticFields::isInitializer)
+                .flatMap(method -> method.code().stream())
+                .findAny()
+                .orElseThrow(() -> JdkPatcher.refusal(List.of("static initializer in " + name)));
     }
 
     private static void zero(CodeBuilder code, TypeKind kind) {

@@ -12,7 +12,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Each process has its own system properties, standard streams, system class loader, opened packages and end. */
+/** Each process has its own system properties, environment, standard streams, system class loader, opened packages and end. */
 final class SystemPatch {
 
     private static final String SYSTEM = "java/lang/System";
@@ -37,6 +37,7 @@ final class SystemPatch {
             "java/sql/DriverManager",
             "java/util/concurrent/ForkJoin*",
             "java/util/logging/*",
+            "com/sun/net/httpserver/spi/HttpServerProvider",
             "com/sun/jmx/mbeanserver/JmxMBeanServer",
             "javax/naming/spi/NamingManager",
             "javax/net/ssl/*",
@@ -47,6 +48,7 @@ final class SystemPatch {
     static void declare(Patch patch) {
         patch.transform(VIRTUAL_THREAD, ClassTransform.endHandler(SystemPatch::revealScheduler));
         properties(patch);
+        environment(patch);
         streams(patch);
         classes(patch);
         end(patch);
@@ -103,6 +105,17 @@ final class SystemPatch {
         });
     }
 
+    private static void environment(Patch patch) {
+        patch.atReturn(
+                SYSTEM,
+                "getenv()Ljava/util/Map;",
+                code -> hook(code, "environment", "(Ljava/util/Map;)Ljava/util/Map;"));
+        patch.atReturn(
+                SYSTEM,
+                "getenv(" + STRING + ")" + STRING,
+                code -> hook(code.aload(0), "variable", "(" + STRING + STRING + ")" + STRING));
+    }
+
     private static void streams(Patch patch) {
         for (String setter : List.of("setOut", "setErr", "setIn")) {
             String stream = setter.equals("setIn") ? "(Ljava/io/InputStream;)" : "(Ljava/io/PrintStream;)";
@@ -113,11 +126,11 @@ final class SystemPatch {
         }
         PRINTING.forEach(in -> readOwnStream(patch, in, "err"));
         readOwnStream(patch, "java/lang/IO", "out");
+        readOwnStream(patch, "java/lang/IO", "in");
     }
 
     private static void readOwnStream(Patch patch, String in, String name) {
-        patch.replaceAccesses(
-                in, SYSTEM + "." + name, _ -> true, (code, _) -> hook(code, name, "()Ljava/io/PrintStream;"));
+        patch.replaceAccesses(in, SYSTEM + "." + name, _ -> true, (code, read) -> hook(code, name, "()" + read.type()));
     }
 
     private static void classes(Patch patch) {

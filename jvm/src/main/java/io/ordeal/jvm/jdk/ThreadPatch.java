@@ -1,21 +1,18 @@
 package io.ordeal.jvm.jdk;
 
 import static io.ordeal.jvm.jdk.Patch.machine;
-import static java.lang.constant.ConstantDescs.CD_boolean;
 
 import java.lang.classfile.AccessFlags;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.constant.ClassDesc;
 import java.util.List;
-import java.util.function.Consumer;
 
-/** The simulation schedules virtual threads, and those of programs behave like platform threads. */
+/** The simulation schedules virtual threads, and the threads of programs can extend their class. */
 final class ThreadPatch {
 
     private static final String THREAD = "java/lang/Thread";
@@ -33,20 +30,6 @@ final class ThreadPatch {
                 THREAD,
                 "java/lang/Thread$ThreadIdentifiers.next",
                 (code, call) -> machine(code.with(call).aload(0), "nextThreadId", "(JLjava/lang/Thread;)J"));
-        // Threads of programs can be daemons or not, although they are virtual.
-        patch.atStart(
-                THREAD,
-                "isDaemon()Z",
-                code -> inProgramThread(
-                        code,
-                        then -> then.getfield(ClassRewriter.PROGRAM_THREAD, "daemon", CD_boolean)
-                                .ireturn()));
-        patch.atStart(THREAD, "setDaemon(Z)V", ThreadPatch::setDaemon);
-        patch.atStart(THREAD, "daemon(Z)V", ThreadPatch::setDaemon);
-        patch.atStart(
-                THREAD,
-                "priority(I)V",
-                code -> inProgramThread(code, then -> then.pop().return_()));
         patch.transform(VIRTUAL_THREAD, ThreadPatch::open);
     }
 
@@ -100,21 +83,6 @@ final class ThreadPatch {
                             "commonPool",
                             "(Ljava/util/concurrent/Executor;)Ljava/util/concurrent/ForkJoinPool;"));
         }
-    }
-
-    /** Does something else if the method is called on a thread of a program, which is on the stack then. */
-    private static void inProgramThread(CodeBuilder code, Consumer<CodeBuilder> then) {
-        code.aload(0)
-                .instanceOf(ClassRewriter.PROGRAM_THREAD)
-                .ifThen(block -> then.accept(block.aload(0).checkcast(ClassRewriter.PROGRAM_THREAD)));
-    }
-
-    private static void setDaemon(CodeBuilder code) {
-        inProgramThread(
-                code,
-                then -> then.iload(1)
-                        .putfield(ClassRewriter.PROGRAM_THREAD, "daemon", CD_boolean)
-                        .return_());
     }
 
     /** Makes a class and its constructors public, and lets it have subclasses. */

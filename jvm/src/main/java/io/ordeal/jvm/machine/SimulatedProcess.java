@@ -1,6 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.JdkInternals;
+import io.ordeal.jvm.hook.PlatformThreads;
 import io.ordeal.jvm.hook.ProcessState;
 import io.ordeal.jvm.hook.ProgramThread;
 import io.ordeal.jvm.hook.RunningProcess;
@@ -144,7 +145,7 @@ public final class SimulatedProcess implements RunningProcess {
     /** Its method {@code main} has thrown something. It ends with status 1 once its other threads have. */
     public void mainFailed(Throwable thrown) {
         status = exiting ? status : 1;
-        uncaught(Thread.currentThread(), thrown);
+        PlatformThreads.dispatchUncaughtException(Thread.currentThread(), thrown);
     }
 
     /** Returns the status with which it has ended, or is about to; 0 if it was killed. */

@@ -2,11 +2,12 @@ package io.ordeal.jvm.process;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.jvm.hook.ProcessState;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 
 /** What a node's JVM starts with in place of the settings of the machine, so that a seed means the same run everywhere. */
@@ -14,15 +15,31 @@ public final class NodeDefaults {
 
     private NodeDefaults() {}
 
-    /** Returns the system properties that a program's own ones override. */
-    public static Map<String, String> properties(List<Path> classPath) {
-        var properties = new TreeMap<String, String>();
+    /**
+     * Sets the system properties that a program's own ones override. Those of Ordeal are no longer listed: they differ between a series and the run that repeats
+     * one of its seeds, and some programs send all their properties to other nodes.
+     *
+     * @param command the main class and its arguments
+     */
+    public static void setProperties(Properties properties, List<Path> classPath, String command) {
+        properties.keySet().removeIf(name -> name.toString().startsWith(ProcessState.UNLISTED));
         properties.put("java.class.path", classPath.stream().map(Path::toString).collect(joining(File.pathSeparator)));
+        properties.put("sun.java.command", command);
         properties.put("user.timezone", "UTC");
         properties.put("user.language", "en");
         properties.put("user.country", "US");
         properties.put("user.variant", "");
-        return properties;
+    }
+
+    /** Sets the environment variables, once the properties are complete. */
+    public static void setEnvironment(ProcessState process, String host) {
+        var variables = new TreeMap<String, String>();
+        variables.put("HOSTNAME", host);
+        variables.put("HOME", process.properties().getProperty("user.home"));
+        variables.put("PWD", process.properties().getProperty("user.dir"));
+        variables.put("TMPDIR", process.properties().getProperty("java.io.tmpdir"));
+        variables.put("PATH", "/usr/bin:/bin");
+        process.useEnvironment(variables);
     }
 
     /** Sets the default locale of the current process from its properties, as a JVM does when it starts. */

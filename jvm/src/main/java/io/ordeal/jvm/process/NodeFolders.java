@@ -41,6 +41,14 @@ public record NodeFolders(Path real) {
         }
     }
 
+    /** Gives a process only a temporary folder of its own. Random names repeat from a seed, so a run must not find the files of an earlier one. */
+    public void useOnlyTemporaryFolder(ProcessState process) throws IOException {
+        Files.createDirectories(beside(TEMPORARY));
+        ProcessPaths.bind(Objects.requireNonNull(real.getParent()));
+        process.properties().setProperty("java.io.tmpdir", data() + TEMPORARY);
+        process.useFolders(null, data() + TEMPORARY);
+    }
+
     private static void link(Path working, Path project, String name) throws IOException {
         try {
             Files.createSymbolicLink(working.resolve(name), project.resolve(name));
