@@ -63,7 +63,7 @@ public final class ProcessPaths {
         if (root == null || !shown.startsWith(ROOT + "/")) {
             return shown;
         }
-        Path real = Path.of(replace(shown, ROOT, root));
+        Path real = Path.of(real(shown));
         return FileCalls.unseen(() -> {
             if (!Files.isRegularFile(real)
                     || Files.readString(real, StandardCharsets.ISO_8859_1).contains("$ORIGIN")) {
@@ -72,6 +72,11 @@ public final class ProcessPaths {
             Path folder = Files.createDirectories(Path.of(root, "loaded libraries", Integer.toString(libraries++)));
             return Files.copy(real, folder.resolve(real.getFileName())).toString();
         });
+    }
+
+    /** Returns the real path of one that a node sees. */
+    static String real(String shown) {
+        return realRoot == null ? shown : replace(shown, ROOT, realRoot);
     }
 
     private static String replace(String path, String folder, String other) {
