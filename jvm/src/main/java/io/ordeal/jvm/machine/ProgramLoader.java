@@ -15,7 +15,6 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +72,8 @@ public sealed class ProgramLoader extends URLClassLoader implements SharedCode.R
     private static ProgramLoader of(List<Path> entries, JvmOptions options) {
         ClassPath classPath = CLASS_PATHS.computeIfAbsent(
                 new Key(entries, options.ofLoader()), _ -> ClassPath.forJvm(() -> new ClassPath(entries, options)));
-        Properties properties = ProgramSimulation.current().running().properties();
         return ClassPath.forJvm(
-                "false".equals(properties.getProperty(SHARE)) ? classPath::plainLoader : classPath::sharedLoader);
+                "false".equals(System.getProperty(SHARE)) ? classPath::plainLoader : classPath::sharedLoader);
     }
 
     /** Returns a class of the simulation itself, which exists once; null if the name is not that of one. */
