@@ -101,9 +101,8 @@ public final class ProgramNodes {
 
     private IllegalStateException notStarted(NodeName node, String what) {
         String output = DEEP_FRAMES.matcher(simulation.output(node.value())).replaceAll("$1\t...\n");
-        String message = "%s %s; it has printed:\n%s"
-                .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN)));
-        return new IllegalStateException(simulation.boundary().refusals().appendTo(message));
+        return new IllegalStateException("%s %s; it has printed:\n%s"
+                .formatted(node, what, output.substring(Math.max(0, output.length() - OUTPUT_SHOWN))));
     }
 
     private static String howEnded(SimulatedProcess process) {

@@ -119,8 +119,9 @@ class ProcessStateTest {
                     ProcessHandle.current().pid(),
                     ProcessHandle.current().isAlive(),
                     jvm.getUptime());
-            print(ProcessHandle.of(jvm.getPid() - 1).isPresent());
             MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+            print(ProcessHandle.of(jvm.getPid() - 1).isPresent()
+                    || beans.isRegistered(new ObjectName("com.sun.management:type=DiagnosticCommand")));
             print(beans.getAttribute(new ObjectName("java.lang:type=OperatingSystem"), "FreeMemorySize"));
             print(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20);
             print(

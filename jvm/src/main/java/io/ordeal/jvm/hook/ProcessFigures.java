@@ -25,6 +25,11 @@ public final class ProcessFigures {
         return ProcessState.current() != null;
     }
 
+    /** Returns whether the platform's MBean server of the caller lacks a bean of the JDK. */
+    public static boolean lacksBean(String name) {
+        return apply() && name.endsWith(":type=DiagnosticCommand");
+    }
+
     // Memory: a quarter of the heap is always in use.
 
     public static long maxMemory(Runtime runtime) {

@@ -38,6 +38,13 @@ final class FigurePatch {
         host(patch);
         memory(patch);
         collectors(patch);
+        // Diagnostic commands would act on the real JVM, and registering their bean takes longer than all others
+        // together.
+        patch.atStart(
+                "java/lang/management/ManagementFactory",
+                "addMXBean(Ljavax/management/MBeanServer;Ljava/lang/String;Ljava/lang/Object;)V",
+                code -> Patch.hook(code.aload(1), "ProcessFigures", "lacksBean", "(Ljava/lang/String;)Z")
+                        .ifThen(CodeBuilder::return_));
         answer(patch, BEANS + "ClassLoadingImpl", "getTotalLoadedClassCount()J", constant((long) CLASSES));
         answer(patch, BEANS + "ClassLoadingImpl", "getLoadedClassCount()I", constant(CLASSES));
         answer(patch, BEANS + "ClassLoadingImpl", "getUnloadedClassCount()J", constant(0L));
