@@ -22,12 +22,19 @@ final class ThreadLocks {
     record Snapshot(
             Thread.State state,
             StackTraceElement[] stack,
-            @Nullable Object blocker,
+            @Nullable Object monitor,
+            @Nullable Object parkBlocker,
             List<Monitor> monitors) {
+
+        /** Returns what the thread waits for. */
+        @Nullable
+        Object blocker() {
+            return monitor != null ? monitor : parkBlocker;
+        }
 
         boolean wantsLock(boolean withSynchronizers) {
             return state == Thread.State.BLOCKED
-                    || (withSynchronizers && blocker instanceof AbstractOwnableSynchronizer);
+                    || (withSynchronizers && parkBlocker instanceof AbstractOwnableSynchronizer);
         }
     }
 
@@ -42,11 +49,11 @@ final class ThreadLocks {
     /** Returns the thread that holds what a thread waits for. */
     @SuppressWarnings("ReferenceEquality") // A monitor belongs to one object.
     Optional<Thread> ownerOfBlocker(Thread thread) {
-        Object blocker = of(thread).blocker();
-        if (blocker instanceof AbstractOwnableSynchronizer) {
+        if (of(thread).parkBlocker() instanceof AbstractOwnableSynchronizer lock) {
             return Optional.ofNullable(
-                    (Thread) call(AbstractOwnableSynchronizer.class, blocker, "getExclusiveOwnerThread"));
+                    (Thread) call(AbstractOwnableSynchronizer.class, lock, "getExclusiveOwnerThread"));
         }
+        Object blocker = of(thread).monitor();
         return threads.stream()
                 .filter(other -> blocker != null
                         && of(other).monitors().stream().anyMatch(monitor -> monitor.object() == blocker))
@@ -58,7 +65,7 @@ final class ThreadLocks {
         Class<?> type = snapshotClass();
         Object taken = call(type, null, "of", thread);
         if (taken == null) {
-            return new Snapshot(thread.getState(), new StackTraceElement[0], null, List.of());
+            return new Snapshot(thread.getState(), new StackTraceElement[0], null, null, List.of());
         }
         var state = thread instanceof ProgramThread program && program.inSystemCall
                 ? Thread.State.RUNNABLE
@@ -66,7 +73,7 @@ final class ThreadLocks {
         var stack = (StackTraceElement[]) call(type, taken, "stackTrace");
         boolean waits = stack.length > 0 && stack[0].getMethodName().equals("wait0");
         Object blockedOn = state == Thread.State.BLOCKED ? call(type, taken, "blockedOn") : null;
-        Object monitor = waits ? ((ProgramThread) thread).lastAwaited : blockedOn;
+        Object monitor = waits && thread instanceof ProgramThread waiter ? waiter.lastAwaited : blockedOn;
         var monitors = new ArrayList<Monitor>();
         for (int i = 0; i < stack.length; i++) {
             int depth = i;
@@ -74,7 +81,7 @@ final class ThreadLocks {
                     .filter(object -> object != null && object != monitor)
                     .forEach(object -> monitors.add(new Monitor(object, depth)));
         }
-        return new Snapshot(state, stack, monitor != null ? monitor : call(type, taken, "parkBlocker"), monitors);
+        return new Snapshot(state, stack, monitor, call(type, taken, "parkBlocker"), monitors);
     }
 
     private static Class<?> snapshotClass() {
