@@ -207,7 +207,7 @@ final class RepeatingSources {
                 ThreadLocalRandom.current().nextLong(),
                 StrictMath.random(),
                 UUID.randomUUID(),
-                Files.createTempFile(folder("temporary"), "a", "").getFileName(),
+                Files.createTempFile("a", ""),
                 Arrays.toString(new SecureRandom().generateSeed(4)),
                 SecureRandom.getInstanceStrong().nextLong(),
                 SecureRandom.getInstance("SHA1PRNG").nextLong(),

@@ -1,6 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.decision.Watch;
+import io.ordeal.jvm.process.NodeFolders;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -100,6 +101,9 @@ public final class LeadingMethod {
     /** Returns what the method throws; null if it returns. */
     private @Nullable Throwable invoke(List<Path> classPath) {
         try {
+            ProgramSimulation simulation = ProgramSimulation.current();
+            new NodeFolders(simulation.disk().of(HOST))
+                    .useOnlyTemporaryFolder(simulation.running().state());
             var loader = ProgramLoader.install(classPath);
             Method method = loader.loadClass(type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
@@ -107,7 +111,7 @@ public final class LeadingMethod {
             return null;
         } catch (InvocationTargetException e) {
             return e.getTargetException();
-        } catch (ReflectiveOperationException | RuntimeException | Error e) {
+        } catch (IOException | ReflectiveOperationException | RuntimeException | Error e) {
             return e;
         }
     }
