@@ -2,6 +2,7 @@ package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.Disks;
 import io.ordeal.jvm.hook.EmptyPolls;
+import io.ordeal.jvm.hook.Leftovers;
 import io.ordeal.jvm.hook.Machine;
 import io.ordeal.jvm.hook.Parking;
 import io.ordeal.jvm.hook.ProgramThread;
@@ -80,6 +81,7 @@ public final class ProgramSimulation implements Simulator {
      * @throws Watchdog.Stuck if it never will
      */
     public void run(String host, Runnable program) throws InterruptedException {
+        Leftovers.free();
         current = this;
         ProcessOutput.install();
         boundary.install();
