@@ -13,13 +13,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Monitors, locks, conditions, queues and the other things that threads wait for, with timeouts and interrupts. */
@@ -94,10 +94,14 @@ final class LockSubject implements Subject {
                 && (holder != null || lock.isLocked())
                 && !(waitSet.contains(thread) && holder == null)
                 && !(awaiting.contains(thread) && !lock.isLocked());
+        // HotSpot reports a thread as RUNNABLE if a virtual thread holds the monitor that it waits for.
+        boolean hidesBlocking = Stream.ofNullable(holder).anyMatch(Thread::isVirtual);
         return switch (dice.below(4)) {
             case 0 -> actor.stillWaits();
             case 1 ->
-                regains ? null : Step.of("what " + thread.getName() + " waits for", () -> ThreadViews.lockOf(thread));
+                regains || hidesBlocking
+                        ? null
+                        : Step.of("what " + thread.getName() + " waits for", () -> ThreadViews.lockOf(thread));
             default -> regains ? null : waiters.interrupt(actor);
         };
     }
@@ -277,17 +281,17 @@ final class LockSubject implements Subject {
     static Step permitAfter(Step between, boolean unparked) {
         long nanos = unparked ? Actor.PATIENCE.toNanos() : 2_000_000;
         return Step.of((unparked ? "unpark(); " : "") + between.text() + "; parkNanos() takes its time", () -> {
-            var task = new FutureTask<>(() -> {
+            var result = new CompletableFuture<Boolean>();
+            Thread.ofPlatform().start(() -> {
                 if (unparked) {
                     LockSupport.unpark(Thread.currentThread());
                 }
                 between.perform();
                 long start = System.nanoTime();
                 LockSupport.parkNanos(nanos);
-                return System.nanoTime() - start >= nanos;
+                result.complete(System.nanoTime() - start >= nanos);
             });
-            Thread.ofPlatform().start(task);
-            return task.get();
+            return result.join();
         });
     }
 
