@@ -105,7 +105,7 @@ final class Conformance {
      * @throws IllegalStateException if it throws something
      */
     static String run(long seed, Path folder, String type, String method) throws InterruptedException {
-        var simulation = new ProgramSimulation(seed, folder.resolve("disks"), folder.resolve("logs"), null);
+        var simulation = new ProgramSimulation(seed, folder.resolve("disks"), folder.resolve("logs"));
         var thrown = new AtomicReference<Throwable>();
         simulation.run("test", () -> {
             try {

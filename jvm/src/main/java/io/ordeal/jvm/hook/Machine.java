@@ -157,10 +157,10 @@ public final class Machine {
         }
     }
 
-    static void ended(ProgramThread thread, @Nullable Throwable thrown) {
+    static void ended(ProgramThread thread) {
         Simulator current = simulator;
         if (current != null) {
-            current.ended(thread, thrown);
+            current.ended(thread);
         }
     }
 

@@ -52,7 +52,7 @@ public class ProgramThread extends VirtualThreadParent {
             synchronized (self) {
                 self.ended = true;
                 ThreadFamily.current().remove(self);
-                Machine.ended(self, null);
+                Machine.ended(self);
                 self.notifyAll();
             }
         }

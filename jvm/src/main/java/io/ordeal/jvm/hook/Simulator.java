@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 
 /** What takes the place of the machine for programs that are simulated. */
 public interface Simulator {
@@ -26,17 +25,11 @@ public interface Simulator {
 
     long nextThreadId();
 
-    String nextThreadName();
-
     /** Takes a thread that can go on; {@code slice} lets it run until it blocks. */
     void ready(Executor process, Thread thread, Runnable slice);
 
-    /**
-     * A thread ends.
-     *
-     * @param thrown what it has not caught; null if nothing was thrown
-     */
-    void ended(ProgramThread thread, @Nullable Throwable thrown);
+    /** A thread ends. */
+    void ended(ProgramThread thread);
 
     /** Runs an action, outside of all threads, once a time has passed. */
     Future<?> schedule(Runnable action, long nanos);

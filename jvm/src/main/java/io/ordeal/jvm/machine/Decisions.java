@@ -72,10 +72,6 @@ public final class Decisions {
         }
     }
 
-    Decisions(@Nullable Decisions unused) {
-        this();
-    }
-
     Decisions() {
         noteSimulation();
     }

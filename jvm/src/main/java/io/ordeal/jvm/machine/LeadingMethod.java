@@ -63,7 +63,7 @@ public final class LeadingMethod {
         List<Path> classPath = Artifacts.classPath(List.of());
         while (true) {
             Path files = folders.get();
-            var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"), null);
+            var simulation = new ProgramSimulation(seed, files.resolve("disks"), files.resolve("logs"));
             simulation.decisions().watch(watch);
             Optional<ProcessTrace> trace = traced.map(ProcessTrace::new);
             trace.ifPresent(simulation.decisions()::trace);

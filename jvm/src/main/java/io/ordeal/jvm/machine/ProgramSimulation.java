@@ -47,21 +47,19 @@ public final class ProgramSimulation implements Simulator {
     private final SortedMap<String, ProcessClock> clocks = new TreeMap<>();
     private String left = "";
     private long threadIds = 1_000_000;
-    private long threadNames;
 
     /**
      * @param folder for the files of the hosts
      * @param logs folder for what processes print
-     * @param earlier the decisions of a run with the same seed, to compare; null if there was none
      */
-    public ProgramSimulation(long seed, Path folder, Path logs, @Nullable Decisions earlier) {
+    public ProgramSimulation(long seed, Path folder, Path logs) {
         this.seeds = new RandomSeeds(seed);
         this.random = new Random(seed);
         this.disk = new VirtualDisk(this, folder);
         this.watchdog = new Watchdog(seed);
         this.scheduler = new Scheduler(this, random, seeds, watchdog);
         this.logs = logs;
-        this.decisions = new Decisions(earlier);
+        this.decisions = new Decisions();
     }
 
     /** @throws IllegalStateException if none runs in this JVM */
@@ -220,11 +218,8 @@ public final class ProgramSimulation implements Simulator {
     }
 
     @Override
-    public void ended(ProgramThread thread, @Nullable Throwable thrown) {
+    public void ended(ProgramThread thread) {
         SimulatedProcess process = running();
-        if (thrown != null && !process.isOver()) {
-            process.uncaught(thread, thrown);
-        }
         if (process.ended(thread)) {
             exit(process, process.statusOfMain());
         }
@@ -333,11 +328,6 @@ public final class ProgramSimulation implements Simulator {
     @Override
     public long nextThreadId() {
         return threadIds++;
-    }
-
-    @Override
-    public String nextThreadName() {
-        return "Thread-" + threadNames++;
     }
 
     @Override

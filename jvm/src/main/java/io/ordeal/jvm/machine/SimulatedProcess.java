@@ -263,11 +263,6 @@ public final class SimulatedProcess implements RunningProcess {
         }
     }
 
-    /** Handles what a thread has thrown and not caught. */
-    void uncaught(Thread thread, Throwable thrown) {
-        Objects.requireNonNull(thread.getUncaughtExceptionHandler()).uncaughtException(thread, thrown);
-    }
-
     void begun(ProgramThread thread) {
         threads += thread.daemon ? 0 : 1;
         alive.put(thread.threadId(), thread);

@@ -95,7 +95,7 @@ final class SimulatedJdk implements AutoCloseable {
 
     private static void simulate(String script, Path folder, List<String> trace) throws InterruptedException {
         long seed = Script.parse(script).seed();
-        var simulation = new ProgramSimulation(seed, folder.resolve("disks"), folder.resolve("logs"), null);
+        var simulation = new ProgramSimulation(seed, folder.resolve("disks"), folder.resolve("logs"));
         simulation.run(HOST, () -> {
             try {
                 ClassLoader loader = ProgramLoader.of(Artifacts.classPath(List.of()));
