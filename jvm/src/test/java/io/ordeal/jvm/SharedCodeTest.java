@@ -152,13 +152,25 @@ class SharedCodeTest {
 
         private Holder() {}
 
-        @SuppressWarnings("LockOnNonEnclosingClassLiteral") // Programs do that.
         public static synchronized void main(String[] arguments) throws InterruptedException {
-            synchronized (String.class) {
-                synchronized (StaticState.Plain.ONE) {
-                    System.out.println("holds " + ++StaticState.Counts.starts);
-                    Thread.sleep(Duration.ofDays(1));
-                }
+            hold(List.of(
+                    String.class,
+                    StaticState.Plain.ONE,
+                    "literal",
+                    ("key " + arguments.length).intern(),
+                    true,
+                    7L,
+                    Holder.class.getClassLoader()));
+        }
+
+        private static void hold(List<Object> shared) throws InterruptedException {
+            if (shared.isEmpty()) {
+                System.out.println("holds " + ++StaticState.Counts.starts);
+                Thread.sleep(Duration.ofDays(1));
+                return;
+            }
+            synchronized (shared.getFirst()) {
+                hold(shared.subList(1, shared.size()));
             }
         }
     }

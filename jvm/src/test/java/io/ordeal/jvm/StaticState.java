@@ -142,12 +142,26 @@ final class StaticState {
         }
     }
 
+    static final class Allocated {
+        static {
+            event("allocated");
+        }
+    }
+
+    private static Object unsafe() throws ReflectiveOperationException {
+        Field instance = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+        instance.setAccessible(true);
+        return instance.get(null);
+    }
+
     void reflectionInitializes() throws Exception {
         Class.forName(NamedChild.class.getName(), false, StaticState.class.getClassLoader());
         assertThat(takeEvents()).isEmpty();
         Class.forName(NamedChild.class.getName());
         MethodHandles.lookup().ensureInitialized(Ensured.class);
-        assertThat(takeEvents()).containsExactly("named", "ensured");
+        Object unsafe = unsafe();
+        unsafe.getClass().getMethod("allocateInstance", Class.class).invoke(unsafe, Allocated.class);
+        assertThat(takeEvents()).containsExactly("named", "ensured", "allocated");
         assertThat(Named.class.getDeclaredMethods()).isEmpty();
     }
 
@@ -197,10 +211,8 @@ final class StaticState {
     }
 
     void unsafeSeesTheFields() throws Exception {
-        Class<?> type = Class.forName("sun.misc.Unsafe");
-        Field instance = type.getDeclaredField("theUnsafe");
-        instance.setAccessible(true);
-        Object unsafe = instance.get(null);
+        Object unsafe = unsafe();
+        Class<?> type = unsafe.getClass();
         Field field = Counts.class.getDeclaredField("unsafe");
         assertThat(Counts.unsafe++).isEqualTo(5);
         Object base = type.getMethod("staticFieldBase", Field.class).invoke(unsafe, field);
@@ -276,7 +288,8 @@ final class StaticState {
         static void put() {
             synchronized (Mailbox.class) {
                 letter += Thread.holdsLock(Mailbox.class) ? 11 : 1;
-                Mailbox.class.notifyAll();
+                Runnable wake = Mailbox.class::notifyAll;
+                wake.run();
             }
         }
 

@@ -50,6 +50,16 @@ final class SharedCodePatch {
                 "forName(Ljava/lang/String;Z" + A_LOADER + ")" + A_CLASS,
                 code -> hook(code.iload(1), "found", found));
         patch.atReturn(LOOKUP, "ensureInitialized" + initialized, code -> hook(code, "initialized", initialized));
+        patch.atStart(
+                "sun/misc/Unsafe",
+                "allocateInstance(" + A_CLASS + ")" + AN_OBJECT,
+                code -> hook(code.aload(1), "initialized", initialized).pop());
+        String serialized = "java/io/ObjectStreamClass";
+        patch.atStart(
+                serialized,
+                "newInstance()" + AN_OBJECT,
+                code -> hook(call(code.aload(0), serialized, "forClass", "()" + A_CLASS), "initialized", initialized)
+                        .pop());
         patch.replaceCalls(
                 CLASS,
                 "getDeclaredMethods0",

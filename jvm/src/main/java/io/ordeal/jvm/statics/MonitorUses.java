@@ -7,13 +7,20 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NopInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.DynamicCallSiteDesc;
+import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -38,6 +45,7 @@ final class MonitorUses implements CodeTransform {
     private static final Set<String> OF_OBJECTS =
             Set.of("wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V");
 
+    private static final ClassDesc LAMBDAS = ClassDesc.of("java.lang.invoke.LambdaMetafactory");
     private static final int NONE = -1;
 
     /** For each instruction that enters or leaves a monitor, the variable that has the original object. */
@@ -75,8 +83,40 @@ final class MonitorUses implements CodeTransform {
     }
 
     static boolean concerns(CodeElement element) {
-        return element instanceof MonitorInstruction
-                || (element instanceof InvokeInstruction call && replacement(call) != null);
+        return switch (element) {
+            case MonitorInstruction _ -> true;
+            case InvokeInstruction call -> replacement(call) != null;
+            case InvokeDynamicInstruction lambda ->
+                lambda.bootstrapMethod().owner().equals(LAMBDAS)
+                        && lambda.invokedynamic().bootstrap().arguments().stream()
+                                .anyMatch(argument -> argument instanceof MethodHandleEntry handle
+                                        && isOfObjects(handle.reference()));
+            default -> false;
+        };
+    }
+
+    private static boolean isOfObjects(MemberRefEntry method) {
+        return method.owner().asInternalName().equals("java/lang/Object")
+                && OF_OBJECTS.contains(
+                        method.name().stringValue() + method.type().stringValue());
+    }
+
+    /** Replaces a method reference such as {@code lock::notifyAll}. A receiver that it captures must have the very type of the parameter. */
+    private static DynamicCallSiteDesc replaced(InvokeDynamicInstruction lambda) {
+        MethodTypeDesc captured = lambda.typeSymbol();
+        return DynamicCallSiteDesc.of(
+                lambda.bootstrapMethod(),
+                lambda.name().stringValue(),
+                captured.parameterCount() == 0 ? captured : captured.changeParameterType(0, ConstantDescs.CD_Object),
+                lambda.bootstrapArgs().stream()
+                        .map(argument -> argument instanceof DirectMethodHandleDesc handle
+                                ? MethodHandleDesc.ofMethod(
+                                        DirectMethodHandleDesc.Kind.STATIC,
+                                        MONITORS,
+                                        handle.methodName(),
+                                        handle.invocationType())
+                                : argument)
+                        .toArray(ConstantDesc[]::new));
     }
 
     /** Returns the type of the method of {@link ProcessMonitors} with the same name; null if there is none. */
@@ -108,6 +148,8 @@ final class MonitorUses implements CodeTransform {
             }
         } else if (element instanceof InvokeInstruction call && concerns(call)) {
             code.invokestatic(MONITORS, call.name().stringValue(), Objects.requireNonNull(replacement(call)));
+        } else if (element instanceof InvokeDynamicInstruction lambda && concerns(lambda)) {
+            code.invokedynamic(replaced(lambda));
         } else {
             code.with(element);
         }

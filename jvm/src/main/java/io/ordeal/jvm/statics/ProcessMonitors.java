@@ -1,11 +1,12 @@
 package io.ordeal.jvm.statics;
 
+import io.ordeal.jvm.hook.SharedCode;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What programs call for the monitors of objects that all processes share: classes, and the constants of shared enums. A process that is paused or killed while
+ * What programs call for the monitors of objects that all processes share: classes and their loader, constants of enums, interned strings and cached boxes. A process that is paused or killed while
  * it holds such a monitor must not hold up another one.
  */
 public final class ProcessMonitors {
@@ -14,18 +15,52 @@ public final class ProcessMonitors {
 
     /** Returns the object whose monitor stands for that of another one. Null stays null, so that the JVM throws as usual. */
     public static @Nullable Object of(@Nullable Object object) {
-        return object instanceof Class || object instanceof Enum ? ofShared(object) : object;
+        boolean maybeShared = object instanceof Class
+                || object instanceof Enum
+                || object instanceof String
+                || object instanceof Number
+                || object instanceof Boolean
+                || object instanceof Character
+                || object instanceof ClassLoader;
+        return maybeShared ? ofShared(Objects.requireNonNull(object)) : object;
     }
 
     private static Object ofShared(Object object) {
-        if (object instanceof Enum<?> constant) {
-            Class<?> type = constant.getDeclaringClass();
-            return SharedClasses.isCommon(type) && SharedClasses.statics(type) == null
-                    ? ProcessStatics.monitor(type.getName() + "#" + constant.name())
-                    : constant;
-        }
-        var type = (Class<?>) object;
-        return SharedClasses.isCommon(type) ? ProcessStatics.monitor(type.getName()) : type;
+        String name = sharedName(object);
+        return name == null ? object : ProcessStatics.monitor(name);
+    }
+
+    /** Returns a name for an object that all processes have; null for any other object. */
+    @SuppressWarnings("ReferenceEquality") // The JDK keeps one object for each of these values.
+    private static @Nullable String sharedName(Object object) {
+        return switch (object) {
+            case Class<?> type when SharedClasses.isCommon(type) -> type.getName();
+            case Enum<?> constant
+            when isShared(constant.getDeclaringClass()) ->
+                constant.getDeclaringClass().getName() + "#" + constant.name();
+            // Interning the string itself would make it the shared one.
+            case String text when new String(text.toCharArray()).intern() == text -> '"' + text;
+            case ClassLoader loader when !SharedCode.belongsToOneProcess(loader) -> "loader " + loader.getName();
+            default -> isCached(object) ? object.getClass().getName() + "=" + object : null;
+        };
+    }
+
+    private static boolean isShared(Class<?> enumType) {
+        return SharedClasses.isCommon(enumType) && SharedClasses.statics(enumType) == null;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isCached(Object object) {
+        Object cached = switch (object) {
+            case Boolean value -> Boolean.valueOf(value.booleanValue());
+            case Character value -> Character.valueOf(value.charValue());
+            case Byte value -> Byte.valueOf(value.byteValue());
+            case Short value -> Short.valueOf(value.shortValue());
+            case Integer value -> Integer.valueOf(value.intValue());
+            case Long value -> Long.valueOf(value.longValue());
+            default -> null;
+        };
+        return cached == object;
     }
 
     private static Object required(Object object) {
