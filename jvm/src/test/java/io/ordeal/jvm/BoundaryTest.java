@@ -30,6 +30,7 @@ import java.util.prefs.Preferences;
 import java.util.stream.Stream;
 import javax.naming.NameNotFoundException;
 import javax.naming.directory.InitialDirContext;
+import javax.swing.text.LayoutQueue;
 import jdk.jfr.FlightRecorder;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DynamicTest;
@@ -144,8 +145,7 @@ class BoundaryTest {
                     "the Flight Recorder cannot be simulated");
             isRefused(
                     Preferences::userRoot, UnsupportedOperationException.class, "java.util.prefs cannot be simulated");
-            Thread real = Thread.class.getConstructor().newInstance();
-            isRefused(real::start, UnsupportedOperationException.class, "real threads cannot be simulated");
+            isRefused(() -> new LayoutQueue().addTask(() -> {}), UnsupportedOperationException.class, "real threads cannot be simulated");
         }
 
         void hasNoInput() throws IOException {

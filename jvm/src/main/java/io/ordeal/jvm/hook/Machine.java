@@ -47,6 +47,7 @@ public final class Machine {
     public static void install(@Nullable Simulator next) {
         JdkInternals.resetCounters();
         KEPT.clear();
+        OwnLoaders.reset();
         if (next == null) {
             ProcessState.simulationEnded();
         }
@@ -189,7 +190,7 @@ public final class Machine {
     private static void giveWay() {
         granted += PATIENCE - patience;
         patience = PATIENCE;
-        if (insideProgram() != null) {
+        if (insideProgram() != null && !OwnLoaders.isLoading()) {
             Thread.yield();
         }
     }

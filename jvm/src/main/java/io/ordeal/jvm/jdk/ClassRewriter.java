@@ -2,6 +2,7 @@ package io.ordeal.jvm.jdk;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.ordeal.jvm.hook.OwnLoaders;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
@@ -115,6 +116,10 @@ public final class ClassRewriter {
         }
         ClassTransform transform =
                 ClassTransform.transformingMethodBodies(this::concerns, CodeTransform.ofStateful(Replacing::new));
+        if (program && model.methods().stream().anyMatch(ClassRewriter::loadsClasses)) {
+            transform = transform.andThen(
+                    ClassTransform.transformingMethodBodies(ClassRewriter::loadsClasses, new Loading()));
+        }
         return classFile.transformClass(
                 model, extendsThread ? transform.andThen(superclass(PROGRAM_THREAD)) : transform);
     }
@@ -146,6 +151,23 @@ public final class ClassRewriter {
                 case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
                 default -> false;
             };
+        }
+    }
+
+    private static boolean loadsClasses(MethodModel method) {
+        return OwnLoaders.loads(method.methodName().stringValue());
+    }
+
+    /** Tells {@link OwnLoaders} when a method begins. */
+    private static final class Loading implements CodeTransform {
+        @Override
+        public void atStart(CodeBuilder code) {
+            Patch.hook(code, "OwnLoaders", "enter", "()V");
+        }
+
+        @Override
+        public void accept(CodeBuilder code, CodeElement element) {
+            code.with(element);
         }
     }
 

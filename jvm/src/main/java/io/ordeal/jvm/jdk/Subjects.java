@@ -15,6 +15,7 @@ final class Subjects {
         all.add(AddressCachePatch::declare);
         all.add(ChannelPatch::declare);
         all.add(CleanerPatch::declare);
+        all.add(DynamicCallPatch::declare);
         all.add(FolderPatch::declare);
         all.add(FigurePatch::declare);
         all.add(FileHooks::declare);
