@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
 import io.ordeal.jvm.net.VirtualNetwork;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -23,8 +22,6 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -152,14 +149,6 @@ class TcpBetweenHostsTest {
                     .hasMessage("Invalid argument");
             assertThatThrownBy(() -> new Socket(InetAddress.ofLiteral("10.0.0.99"), PORT))
                     .isInstanceOf(NoRouteToHostException.class);
-        }
-
-        void filesOfResolversNameTheSimulatedHosts() throws Exception {
-            assertThat(Files.readAllLines(Path.of("/etc/hosts")))
-                    .containsExactly("127.0.0.1 localhost", "10.0.0.2 n1", "10.0.0.1 test");
-            try (var in = new FileInputStream("/etc/resolv.conf")) {
-                assertThat(in).hasContent("nameserver 127.0.0.1\n");
-            }
         }
 
         void processMayPreferIpv4() throws Exception {

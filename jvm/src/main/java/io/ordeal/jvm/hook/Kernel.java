@@ -21,9 +21,6 @@ public interface Kernel {
 
     EventPoll epoll();
 
-    /** Returns the path of a real file with the text of {@link NameFiles#HOSTS} or {@link NameFiles#RESOLVER}. */
-    String nameFile(String path);
-
     PipeEnds pipe();
 
     /** Returns whether the host with an address answers an echo request in time. */

@@ -35,19 +35,6 @@ final class SocketPatch {
         sockets(patch);
         selectors(patch);
         extendedOptions(patch);
-        nameFiles(patch);
-    }
-
-    private static void nameFiles(Patch patch) {
-        patch.atStart(
-                "java/io/FileInputStream",
-                "open(Ljava/lang/String;)V",
-                code -> Patch.hook(code.aload(1), "NameFiles", "redirect", "(Ljava/lang/String;)Ljava/lang/String;")
-                        .astore(1));
-        patch.atReturn(
-                "sun/nio/fs/UnixPath",
-                "getByteArrayForSysCalls()[B",
-                code -> Patch.hook(code, "NameFiles", "redirect", "([B)[B"));
     }
 
     private static void sockets(Patch patch) {

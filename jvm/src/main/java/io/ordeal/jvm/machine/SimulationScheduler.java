@@ -1,10 +1,7 @@
 package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.decision.Activity;
-import io.ordeal.jvm.hook.FileCalls;
 import io.ordeal.jvm.net.NetworkScheduler;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 
@@ -45,19 +42,6 @@ final class SimulationScheduler implements NetworkScheduler {
     @Override
     public void listens(int port) {
         simulation.running().opened(port);
-    }
-
-    @Override
-    public String write(String name, String text) {
-        try {
-            return FileCalls.unseen(() -> {
-                Path file = simulation.disk().of(simulation.running().host()).resolveSibling(name);
-                Files.createDirectories(file.getParent());
-                return Files.writeString(file, text).toString();
-            });
-        } catch (Exception e) {
-            throw new IllegalStateException("the file " + name + " of the simulation cannot be written", e);
-        }
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.ordeal.jvm.net;
 
 import java.util.Random;
 
-/** What the network needs from the simulation: time, randomness, the process that runs, and a folder. */
+/** What the network needs from the simulation: time, randomness, and the process that runs. */
 public interface NetworkScheduler {
 
     /** Returns nanoseconds since the simulation began. */
@@ -21,9 +21,6 @@ public interface NetworkScheduler {
 
     /** The process that runs has begun to accept connections from other hosts on a port. */
     void listens(int port);
-
-    /** Writes a file that no fault affects into the folder of the simulation, and returns its path. */
-    String write(String name, String text);
 
     /** The process that runs sends bytes to a host. They have to be the same whenever this seed is simulated, and must not change later. */
     void sends(String host, byte[] bytes);

@@ -2,7 +2,6 @@ package io.ordeal.jvm.net;
 
 import io.ordeal.jvm.hook.Descriptor;
 import io.ordeal.jvm.hook.Kernel;
-import io.ordeal.jvm.hook.NameFiles;
 import io.ordeal.jvm.hook.SocketDescriptor;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -62,19 +61,6 @@ final class SystemCalls implements Kernel {
     @Override
     public EventFlag eventFlag() {
         return new WakeupFlag(network.running());
-    }
-
-    /** No name server listens at the address in the resolver's file. All names are in the file of hosts. */
-    @Override
-    public String nameFile(String path) {
-        var text = new StringBuilder();
-        if (path.equals(NameFiles.HOSTS)) {
-            text.append("127.0.0.1 localhost\n");
-            network.hosts().forEach(host -> text.append(host.address().getHostAddress() + " " + host.name() + "\n"));
-        } else {
-            text.append("nameserver 127.0.0.1\n");
-        }
-        return network.scheduler().write(path.replace('/', '.'), text.toString());
     }
 
     @Override
