@@ -145,7 +145,10 @@ class BoundaryTest {
                     "the Flight Recorder cannot be simulated");
             isRefused(
                     Preferences::userRoot, UnsupportedOperationException.class, "java.util.prefs cannot be simulated");
-            isRefused(() -> new LayoutQueue().addTask(() -> {}), UnsupportedOperationException.class, "real threads cannot be simulated");
+            isRefused(
+                    () -> new LayoutQueue().addTask(() -> {}),
+                    UnsupportedOperationException.class,
+                    "real threads cannot be simulated");
         }
 
         void hasNoInput() throws IOException {

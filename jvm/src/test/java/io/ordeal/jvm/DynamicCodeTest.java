@@ -2,7 +2,7 @@ package io.ordeal.jvm;
 
 import static java.lang.invoke.MethodType.methodType;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
@@ -66,10 +66,11 @@ class DynamicCodeTest {
                 while (!loader.busy.get()) {
                     Thread.onSpinWait();
                 }
-                catchThrowable(() -> Class.forName("Second", false, loader));
+                assertThatThrownBy(() -> Class.forName("Second", false, loader))
+                        .isInstanceOf(ClassNotFoundException.class);
             });
             other.start();
-            catchThrowable(() -> loader.loadClass("First"));
+            assertThatThrownBy(() -> loader.loadClass("First")).isInstanceOf(ClassNotFoundException.class);
             other.join();
             assertThat(loader.asked).containsExactly("First", "Second");
         }
