@@ -3,6 +3,7 @@ package io.ordeal.harness.conventions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,9 +18,16 @@ final class SourceFiles {
     /** Returns the Java files of all modules, sorted. Expects the folder of the harness module as working directory. */
     static List<Path> all() throws IOException {
         Path root = Path.of("..").toRealPath();
+        var folders = new ArrayList<Path>();
+        MODULES.forEach(module -> folders.add(root.resolve(module).resolve("src")));
+        try (Stream<Path> systems = Files.list(root.resolve(".ci/systems"))) {
+            systems.map(module -> module.resolve("src"))
+                    .filter(Files::isDirectory)
+                    .forEach(folders::add);
+        }
         var files = Stream.<Path>builder();
-        for (String module : MODULES) {
-            try (Stream<Path> tree = Files.walk(root.resolve(module).resolve("src"))) {
+        for (Path folder : folders) {
+            try (Stream<Path> tree = Files.walk(folder)) {
                 tree.filter(file -> file.toString().endsWith(".java")).forEach(files::add);
             }
         }
