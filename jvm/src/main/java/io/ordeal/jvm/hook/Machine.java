@@ -151,10 +151,12 @@ public final class Machine {
         return null;
     }
 
-    /** Replaces what a cleaner does with an object that was collected. During a simulation that is left out, since the collector decides when. */
+    /** Replaces what a cleaner does with an object that was collected. During a simulation that is postponed, since the collector decides when. */
     public static void clean(Cleaner.Cleanable collected) {
         if (simulator == null) {
             collected.clean();
+        } else {
+            Leftovers.postpone(collected);
         }
     }
 
