@@ -63,6 +63,10 @@ final class PreallocatedFile implements Closeable {
     /** The length of the first {@code length} bytes without the zeros at their end. */
     static int contentLength(byte[] bytes, int length) {
         int end = length;
+        var zeros = new byte[PAGE_BYTES];
+        while (end >= PAGE_BYTES && Arrays.equals(bytes, end - PAGE_BYTES, end, zeros, 0, PAGE_BYTES)) {
+            end -= PAGE_BYTES;
+        }
         while (end > 0 && bytes[end - 1] == 0) {
             end--;
         }
