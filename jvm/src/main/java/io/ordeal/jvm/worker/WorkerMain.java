@@ -2,6 +2,8 @@ package io.ordeal.jvm.worker;
 
 import io.ordeal.jvm.host.TemporaryFolders;
 import io.ordeal.jvm.machine.Watchdog;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -130,13 +132,13 @@ final class WorkerMain {
     }
 
     static void write(Path file, Serializable message) throws IOException {
-        try (var out = new ObjectOutputStream(Files.newOutputStream(file))) {
+        try (var out = new ObjectOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             out.writeObject(message);
         }
     }
 
     static Object read(Path file) throws IOException {
-        try (var in = new ObjectInputStream(Files.newInputStream(file))) {
+        try (var in = new ObjectInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             return in.readObject();
         } catch (ClassNotFoundException e) {
             throw new IOException(e);
