@@ -2,7 +2,7 @@ package io.ordeal.jvm.hook;
 
 import java.util.Iterator;
 
-/** Looks at the stack to find out for whom a method of the JDK works. */
+/** Looks at the stack to find out which code has called a method of the JDK. */
 final class Callers {
 
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces the same calls in method handles that {@code ClassRewriter} replaces in bytecode. Reflection uses method handles, too. Languages such as Groovy and
  * Clojure make threads and read clocks that way.
  *
- * <p>The JDK keeps such handles for all callers. So each is replaced, whoever asks for it. This class runs while the JVM starts, and must use no lambdas.
+ * <p>The JDK keeps such handles for all callers. So each is replaced for every caller. This class runs while the JVM starts, and must use no lambdas.
  */
 public final class DynamicCalls {
     private DynamicCalls() {}

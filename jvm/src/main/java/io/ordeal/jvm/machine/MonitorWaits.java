@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The threads that wait for monitors. The JVM tells nobody when one may go on, so the scheduler looks after each slice. */
+/** The threads that wait for monitors. The JVM does not report when one may go on, so the scheduler looks after each slice. */
 final class MonitorWaits {
 
     private final List<Thread> killed = new ArrayList<>();

@@ -47,7 +47,7 @@ final class ResolverJvm {
                             answer.toString())
                     .redirectErrorStream(true)
                     .start();
-            // The input stays open: its end tells the JVM that nobody waits for the answer.
+            // The input stays open: its end tells the JVM that no process waits for the answer.
             var input = new ObjectOutputStream(process.getOutputStream());
             input.writeObject(request);
             input.flush();

@@ -150,7 +150,7 @@ final class UdpSocket extends InetSocket implements DatagramDescriptor {
                 : ETHERNET;
     }
 
-    /** An ICMP message says that nobody has taken a datagram. Only a socket that is connected to that port learns of it. */
+    /** An ICMP message says that no socket has taken a datagram. Only a socket that is connected to that port learns of it. */
     void portUnreachable(InetSocketAddress peer) {
         if (peer.equals(remote())) {
             refused = true;

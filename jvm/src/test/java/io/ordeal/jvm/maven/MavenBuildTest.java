@@ -46,13 +46,13 @@ class MavenBuildTest {
         write(".mvn/maven.config", "--settings=old.xml -Dtoken=old");
         Path global = write("maven/conf/settings.xml", "");
         var maven = new MavenProcess(
-                root.resolve("work"),
+                root.resolve("shop"),
                 List.of("java", "-Dmaven.home=" + root.resolve("maven")),
                 List.of("-fae", "-s", "a b.xml", "-D", "token=x=y", "test", "-nsu"));
 
         MavenBuild build = MavenBuild.of(root, Optional.of(maven), Map.of(), new Properties());
 
-        assertThat(build.settings()).isEqualTo(root + "/work/a b.xml");
+        assertThat(build.settings()).isEqualTo(root + "/shop/a b.xml");
         assertThat(build.globalSettings()).isEqualTo(global.toString());
         assertThat(build.properties()).containsExactly(Map.entry("token", "x=y"));
         assertThat(List.of(build.offline(), build.updatesSnapshots())).containsOnly(false);
