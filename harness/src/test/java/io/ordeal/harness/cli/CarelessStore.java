@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A replicated store that acknowledges a write before other nodes have it, so that they return old values; a node by itself is
@@ -30,15 +32,22 @@ final class CarelessStore {
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<String> others;
+    private final Duration delay;
     private final AtomicReference<LocalDate> today = new AtomicReference<>();
 
-    private CarelessStore(List<String> others) {
+    private CarelessStore(List<String> others, Duration delay) {
         this.others = others;
+        this.delay = delay;
     }
 
     /** @param arguments the name of this node, and the addresses of the others */
     public static void main(String[] arguments) throws IOException {
-        var store = new CarelessStore(Arrays.asList(arguments).subList(1, arguments.length));
+        start(arguments, Duration.ZERO);
+    }
+
+    /** @param delay how long each request of a client waits before it is served */
+    static void start(String[] arguments, Duration delay) throws IOException {
+        var store = new CarelessStore(Arrays.asList(arguments).subList(1, arguments.length), delay);
         HttpServer server = HttpServer.create(new InetSocketAddress(PORT), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/keys/", store::serve);
@@ -48,6 +57,9 @@ final class CarelessStore {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
+        if (delay.isPositive()) {
+            LockSupport.parkNanos(delay.toNanos());
+        }
         var date = LocalDate.now(ZoneOffset.UTC);
         if (!date.equals(today.getAndSet(date))) {
             System.out.println("It is " + date);

@@ -59,13 +59,18 @@ class SimulatedStoreTest {
         assertThat(again.out()).contains("same history, byte for byte");
     }
 
-    /** Takes a time from the machine's own source of randomness, which no simulation controls. */
+    /**
+     * Takes a time from the machine's own source of randomness, which no simulation controls. It waits that long at its
+     * start, and before each answer: a later start alone need not show in the history.
+     */
     public static final class Erratic {
         public static void main(String[] arguments) throws Exception {
+            Duration delay;
             try (var random = new FileInputStream("/dev/urandom")) {
-                Thread.sleep(Duration.ofNanos(1_000_000 + 1_000 * new DataInputStream(random).readUnsignedShort()));
+                delay = Duration.ofNanos(1_000_000 + (new DataInputStream(random).readInt() >>> 8));
             }
-            CarelessStore.main(arguments);
+            Thread.sleep(delay);
+            CarelessStore.start(arguments, delay);
         }
     }
 
