@@ -18,10 +18,23 @@ import systems.sets.SetStore;
 public record JgroupsServer(RaftHandle raft) implements SetStore {
 
     public static void main(String[] arguments) throws Exception {
-        JChannel channel = new JChannel("stack.xml").name(System.getProperty("raft_id"));
-        var server = new JgroupsServer(new RaftHandle(channel, new Elements()));
-        channel.connect("sets");
-        server.serve();
+        new JgroupsServer(join()).serve();
+    }
+
+    /** The others refuse a node that comes back before they have noticed its end. It then tries again. */
+    private static RaftHandle join() throws Exception {
+        while (true) {
+            JChannel channel = new JChannel("stack.xml").name(System.getProperty("raft_id"));
+            var raft = new RaftHandle(channel, new Elements());
+            try {
+                channel.connect("sets");
+                return raft;
+            } catch (SecurityException refusal) {
+                System.out.println(refusal.getMessage());
+                channel.close();
+                Thread.sleep(500);
+            }
+        }
     }
 
     @Override
