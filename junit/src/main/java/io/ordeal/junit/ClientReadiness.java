@@ -118,14 +118,13 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients, Remembe
 
     /** Returns how long it took until a client connected; nothing if the first one did. */
     private Optional<NodeEffect> await(NodeName node, long began, ExecutorService threads) throws InterruptedException {
-        String state = "runs, but has accepted no client in ";
         for (int failed = 0; !closed.get() && millisSince(began) < LIMIT.toMillis(); failed++) {
             if (connects(node, threads)) {
                 if (failed == 0) {
                     return Optional.empty();
                 }
-                state = "answers after ";
-                break;
+                long took = millisSince(began);
+                return Optional.of(new NodeEffect(node, true, "answers after " + took + " ms").withStart(took));
             }
             Optional<NodeEffect> ended = failed % INSPECTION == INSPECTION - 1 ? ended(node) : Optional.empty();
             if (ended.isPresent()) {
@@ -134,7 +133,8 @@ final class ClientReadiness implements ForwardingCluster, AwaitsClients, Remembe
             Thread.sleep(PAUSE);
         }
         long millis = millisSince(began);
-        return Optional.of(new NodeEffect(node, true, state + millis + " ms").withStart(millis));
+        return Optional.of(new NodeEffect(node, true, "runs, but has accepted no client in " + millis + " ms")
+                .withSilentStart(millis));
     }
 
     /** Returns that the process of a node has ended by itself, if it has. */

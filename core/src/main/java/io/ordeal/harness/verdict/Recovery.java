@@ -4,15 +4,18 @@ import static java.util.stream.Collectors.joining;
 
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.ClientRouting;
+import io.ordeal.harness.run.NemesisEvent;
 import io.ordeal.harness.workload.AbandonedLocks;
 import io.ordeal.harness.workload.AbandonedLocks.Cause;
 import io.ordeal.harness.workload.MutexWorkload;
+import io.ordeal.histories.audit.OperationTime;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.History;
 import io.ordeal.histories.op.Operation;
 import io.ordeal.histories.op.Outcome;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.NodeEffect;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -173,9 +176,31 @@ final class Recovery {
                     "the clients were still being served %s s after healing, but had not made all their requests; %s"
                             .formatted(plan.recoveryLimit().toSeconds(), less));
         }
-        String what = held.isEmpty() ? late() : late() + "; " + text(held);
+        String what = late() + (held.isEmpty() ? "" : "; " + text(held)) + silentNodes();
         return overload.outage(NAME, what, healed, healed + plan.recoveryLimit().toNanos(), lag)
                 .advising("That is the limit of recovery; " + ServiceLimits.raiseRecovery(plan));
+    }
+
+    /** Names the nodes that ran after their last start, but did not answer then or in the recovery. */
+    private String silentNodes() {
+        var lastStarts = new TreeMap<String, NodeEffect>();
+        NemesisEvent.forEach(
+                history.events(),
+                (event, _) -> event.effects().stream()
+                        .filter(effect -> effect.startMillis().isPresent()
+                                || effect.failure().isPresent())
+                        .forEach(effect -> lastStarts.put(effect.node().value(), effect)));
+        phases.recovery().stream()
+                .filter(operation -> operation.outcome() == Outcome.OK)
+                .flatMap(operation -> history.responder(operation).filter(Responder::wasReached).stream())
+                .forEach(responder -> lastStarts.remove(responder.node()));
+        return lastStarts.values().stream()
+                .filter(NodeEffect::isSilent)
+                .map(start -> "; %1$s did not answer within %2$s of its last start, see nodes/%1$s/server.log"
+                        .formatted(
+                                start.node(),
+                                OperationTime.seconds(start.startMillis().orElse(0) * 1_000_000)))
+                .collect(joining());
     }
 
     /** Returns whether the time ran out only because there are many requests: no client has waited for one for half of the limit. */

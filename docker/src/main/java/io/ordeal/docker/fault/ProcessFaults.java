@@ -124,7 +124,7 @@ public final class ProcessFaults {
             waited = Duration.ofNanos(System.nanoTime() - began);
         }
         return new NodeEffect(node.name(), true, "runs, but has not answered in %s ms".formatted(waited.toMillis()))
-                .withStart(waited.toMillis());
+                .withSilentStart(waited.toMillis());
     }
 
     static NodeEffect pause(ContainerNode node) {

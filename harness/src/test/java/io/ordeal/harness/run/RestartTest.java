@@ -46,6 +46,7 @@ class RestartTest {
         private int failingStarts;
         private String error = "FATAL: half a line in members";
         private Duration start = Duration.ZERO;
+        private boolean isSilent;
 
         Fragile(int failingStarts, long exitCode) {
             this.failingStarts = failingStarts;
@@ -79,7 +80,9 @@ class RestartTest {
         }
 
         private void start(Fault.Start starting, Consumer<FaultEvidence> done) {
-            if (failingStarts-- > 0) {
+            if (isSilent) {
+                done.accept(FaultEvidence.ofAll(List.of(new NodeEffect(N2, true, "runs").withSilentStart(1000))));
+            } else if (failingStarts-- > 0) {
                 log.addAll(List.of("starting", error, "one", "two", "three"));
                 done.accept(FaultEvidence.ofAll(List.of(new NodeEffect(N2, true, "answers").withStart(1))));
             } else {
@@ -89,9 +92,9 @@ class RestartTest {
 
         @Override
         public Optional<NodeMonitor> monitor() {
-            return Optional.of((node, seen) -> observe(
-                    view -> seen.accept(Optional.of(new NodeMonitor.EndedProcess(exitCode, List.copyOf(log), true))
-                            .filter(_ -> view.down().contains(node)))));
+            return Optional.of((node, seen) -> observe(view ->
+                    seen.accept(Optional.of(new NodeMonitor.EndedProcess(exitCode, List.copyOf(log), true))
+                            .filter(_ -> !isSilent && view.down().contains(node)))));
         }
     }
 
@@ -121,6 +124,15 @@ class RestartTest {
         };
         TestRun.perform(plan, workload, cluster, listener, Optional::empty);
         return RunAnalysis.analyze(plan, workload, pairing.history(), WhiteBoxFindings.NONE, Limits.standard());
+    }
+
+    @Test
+    void outageNamesANodeThatRunsButHasNotAnsweredSinceItsStart() {
+        var cluster = new Fragile(9, 0);
+        cluster.isSilent = true;
+        assertThat(run(cluster, KILL, true).outages())
+                .anySatisfy(outage -> assertThat(outage)
+                        .contains("n2 did not answer within 1.000 s of its last start, see nodes/n2/server.log"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedMap<String, Object> facts) {
 
     private static final String STARTED = "started";
+    private static final String SILENT = "silent";
     private static final String FAILURE = "failure";
     private static final String LOST = "lost";
     private static final String UNSYNCED = "unsynced";
@@ -40,6 +41,11 @@ public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedM
     /** Adds that its process was started, and how long it took until it served clients or was waited for no longer. */
     public NodeEffect withStart(long millis) {
         return with(STARTED, millis);
+    }
+
+    /** Adds that its process was started, and ran without answering for as long as it was waited for. */
+    public NodeEffect withSilentStart(long millis) {
+        return withStart(millis).with(SILENT, true);
     }
 
     /** Adds why its process did not start, or ended at once. */
@@ -93,6 +99,11 @@ public record NodeEffect(NodeName node, boolean tookEffect, String text, SortedM
     /** Returns how long it took to start, if it was started and that is known. */
     public OptionalLong startMillis() {
         return facts.containsKey(STARTED) ? OptionalLong.of(number(STARTED)) : OptionalLong.empty();
+    }
+
+    /** Returns whether it ran without answering for as long as its start was waited for. */
+    public boolean isSilent() {
+        return facts.containsKey(SILENT);
     }
 
     /** Returns why its process did not start, or ended at once. */
