@@ -30,6 +30,11 @@
       <groupId>io.ordeal</groupId>
       <artifactId>ordeal-docker</artifactId>
     </dependency>
+    <!-- Named here, so that Maven prefers it to the 1.7 of Testcontainers, which is too old for Logback and Spring Boot. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- For the compiler and the tests. The jar uses the copy in that of docker, so no other module may pass Jackson's types to this one. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

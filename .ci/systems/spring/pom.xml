@@ -12,13 +12,6 @@
   <artifactId>spring</artifactId>
 
   <dependencies>
-    <!-- Maven would otherwise choose the version of Testcontainers, which is too old for Spring's Logback. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-      <version>2.0.20</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
