@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.ordeal.histories.txn.ConsistencyModel;
+import io.ordeal.jvm.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,5 +60,12 @@ class ReleasedProgramsTest {
         assertThat(ConsistencyModel.SNAPSHOT_ISOLATION).isNotNull();
         one.close();
         three.close();
+    }
+
+    @Test
+    void programMatchesAPatternWithItsSixComponents() {
+        Object program = Program.ofTest().main("shop.Server").jvmOptions("-ea").port(8080);
+        assertThat(program instanceof Program(var _, String main, var _, var _, var _, var _) ? main : "")
+                .isEqualTo("shop.Server");
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *     of the test and its libraries
  * @param ports on which clients are served, the usual one first
  * @param files by name, in the folder of the node; written before its first start
- * @param options of its JVM
+ * @param properties system properties; {@code ordeal.options} holds the {@linkplain #options options} of its JVM
  */
 public record Program(
         List<String> jars,
@@ -37,28 +37,16 @@ public record Program(
         List<String> arguments,
         List<Integer> ports,
         SortedMap<String, String> files,
-        SortedMap<String, String> properties,
-        List<String> options) {
+        SortedMap<String, String> properties) {
 
     /** Stands for the folder of the node. */
     public static final String DATA = "$data";
 
-    /** @throws IllegalArgumentException if an option is wrong, or cannot be simulated */
-    public Program {
-        options = List.copyOf(options);
-        var _ = new JvmOptions(options);
-    }
+    /** Users match the six components in patterns, so the options cannot be a seventh. The program does not see this property. */
+    private static final String OPTIONS = "ordeal.options";
 
-    /** Makes a program without options for its JVM. */
-    public Program(
-            List<String> jars,
-            String mainClass,
-            List<String> arguments,
-            List<Integer> ports,
-            SortedMap<String, String> files,
-            SortedMap<String, String> properties) {
-        this(jars, mainClass, arguments, ports, files, properties, List.of());
-    }
+    /** No argument of a real command can hold this character. */
+    private static final String SEPARATOR = "\0";
 
     /** Uses jars: published ones come with all that they need. */
     public static Program of(String... jars) {
@@ -77,19 +65,19 @@ public record Program(
 
     /** Names a class that the test itself may lack. */
     public Program main(String type, String... mainArguments) {
-        return new Program(jars, type, List.of(mainArguments), ports, files, properties, options);
+        return new Program(jars, type, List.of(mainArguments), ports, files, properties);
     }
 
     /** Names a port on which clients are served. */
     public Program port(int port) {
         var all = new ArrayList<>(ports);
         all.add(port);
-        return new Program(jars, mainClass, arguments, List.copyOf(all), files, properties, options);
+        return new Program(jars, mainClass, arguments, List.copyOf(all), files, properties);
     }
 
     /** Writes a file into the folder of the node before its first start. */
     public Program file(String name, String text) {
-        return new Program(jars, mainClass, arguments, ports, with(files, name, text), properties, options);
+        return new Program(jars, mainClass, arguments, ports, with(files, name, text), properties);
     }
 
     /** Copies a text file, such as the configuration, into the folder of the node before its first start. */
@@ -103,7 +91,7 @@ public record Program(
 
     /** Sets a system property. */
     public Program property(String name, String value) {
-        return new Program(jars, mainClass, arguments, ports, files, with(properties, name, value), options);
+        return new Program(jars, mainClass, arguments, ports, files, with(properties, name, value));
     }
 
     /**
@@ -113,8 +101,15 @@ public record Program(
      * @throws IllegalArgumentException if one is wrong, or cannot be simulated
      */
     public Program jvmOptions(String... more) {
-        List<String> all = Stream.concat(options.stream(), Stream.of(more)).toList();
-        return new Program(jars, mainClass, arguments, ports, files, properties, all);
+        List<String> all = Stream.concat(options().stream(), Stream.of(more)).toList();
+        var _ = new JvmOptions(all);
+        return all.isEmpty() ? this : property(OPTIONS, String.join(SEPARATOR, all));
+    }
+
+    /** Returns the options of its JVM. */
+    public List<String> options() {
+        String all = properties.get(OPTIONS);
+        return all == null ? List.of() : List.of(all.split(SEPARATOR, -1));
     }
 
     private static SortedMap<String, String> with(SortedMap<String, String> all, String name, String value) {
@@ -143,7 +138,7 @@ public record Program(
     SimulatedProcess start(ProgramSimulation simulation, String host) {
         var folders = new NodeFolders(simulation.disk().of(host));
         UnaryOperator<String> filled = text -> text.replace(DATA, folders.data());
-        var jvm = new JvmOptions(options.stream().map(filled).toList());
+        var jvm = new JvmOptions(options().stream().map(filled).toList());
         String[] given = arguments.stream().map(filled).toArray(String[]::new);
         List<Path> classPath =
                 Artifacts.classPath(jars).stream().map(Path::toAbsolutePath).toList();
@@ -153,6 +148,7 @@ public record Program(
         all.putAll(folders.properties());
         all.putAll(jvm.properties());
         properties.forEach((name, value) -> all.setProperty(name, filled.apply(value)));
+        all.remove(OPTIONS);
         NodeDefaults.setEnvironment(process.state(), host);
         folders.applyTo(process.state());
         jvm.applyTo(process.state());
