@@ -131,12 +131,14 @@ final class RestartFinding {
             case ENDED ->
                 doubt().map(why -> note(atEachStart() + "; " + why))
                         .orElseGet(() -> new Finding(
-                                NAME, wasRefused() ? Verdict.UNKNOWN : Verdict.INVALID, atEachStart() + details()));
+                                NAME,
+                                wasRefused(ended) ? Verdict.UNKNOWN : Verdict.INVALID,
+                                atEachStart() + details()));
         };
     }
 
-    /** Whether the node may have ended because it needs something that a simulation refuses. */
-    private boolean wasRefused() {
+    /** Whether a node may have ended because it needs something that a simulation refuses. */
+    static boolean wasRefused(EndedNode ended) {
         return ended.errors().stream().anyMatch(line -> line.contains(NodeMonitor.NOT_SIMULATED));
     }
 

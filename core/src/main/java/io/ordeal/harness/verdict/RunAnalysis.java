@@ -97,6 +97,7 @@ public final class RunAnalysis {
         boolean hasServed = stats.getLast().ok() > 0;
         findings.addAll(service(plan, history, phases, recovery, overload, damage, hasServed));
         MemberFinding.adjust(findings, history);
+        RefusalFinding.excuseOutages(findings, history);
         findings.addAll(inside.findings(windows));
         if (phases.failedFast()) {
             if (inside.violations().isEmpty()) {
