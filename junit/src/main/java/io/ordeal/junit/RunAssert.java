@@ -1,5 +1,6 @@
 package io.ordeal.junit;
 
+import io.ordeal.harness.events.Violation;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.UserTest;
 import io.ordeal.harness.report.TestBuild;
@@ -43,8 +44,11 @@ public final class RunAssert extends AbstractAssert<RunAssert, Run> {
      * does a run that proves nothing.
      */
     public RunAssert isNotLinearizable() {
-
-        if (results().counterexamples().isEmpty()) {
+        boolean isViolated = results().findings().stream()
+                .filter(finding -> finding.decides(Verdict.INVALID))
+                .flatMap(finding -> finding.evidence().stream())
+                .anyMatch(evidence -> !(evidence instanceof Violation));
+        if (!isViolated && results().counterexamples().isEmpty()) {
             throw failure("A violation was expected, but none was found: " + findings());
         }
         return passed();

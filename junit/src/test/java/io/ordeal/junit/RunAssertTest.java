@@ -13,8 +13,10 @@ import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.harness.verdict.Verdict;
+import io.ordeal.histories.audit.Audit;
 import io.ordeal.histories.check.Counterexample;
 import io.ordeal.histories.checker.LinearizabilityEvidence;
+import io.ordeal.histories.datatype.set.SetFullAudit;
 import io.ordeal.histories.model.Register;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
@@ -149,6 +151,22 @@ class RunAssertTest {
         assertThatThrownBy(() -> assertThat(ended).isAvailable())
                 .hasMessageStartingWith("A violation ended the run, so it is not known whether clients are served")
                 .hasMessageContaining("r2: process 3 reads 5");
+    }
+
+    @Test
+    void violationOfAnotherDataTypeIsAViolation() {
+        Audit audit = SetFullAudit.begin();
+        History.of(List.of(
+                        new Invocation(0, 0, 1, "add", 5L),
+                        new Completion(1, 1, 1, Outcome.OK, "add", 5L, Optional.empty()),
+                        new Invocation(2, 2, 1, "read", null),
+                        new Completion(3, 3, 1, Outcome.OK, "read", List.of(6L), Optional.empty())))
+                .operations()
+                .forEach(operation -> {
+                    audit.begins(operation.invocation());
+                    audit.ends(operation);
+                });
+        assertThat(run(Finding.of("set-full", audit.finding()))).isNotLinearizable();
     }
 
     @Test
