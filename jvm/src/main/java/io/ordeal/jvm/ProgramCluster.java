@@ -29,6 +29,7 @@ final class ProgramCluster implements Cluster {
         this.timeline = timeline;
         this.faults = new ProgramFaults(nodes);
         this.traps = new ProgramTraps(nodes, timeline);
+        nodes.simulation().holdThreads(true);
     }
 
     @Override
@@ -119,6 +120,7 @@ final class ProgramCluster implements Cluster {
     @Override
     public void close() {
         traps.close();
+        nodes.simulation().holdThreads(false);
         nodes.simulation().watchdog().runEnds();
     }
 }

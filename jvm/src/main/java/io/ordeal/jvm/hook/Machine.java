@@ -188,10 +188,14 @@ public final class Machine {
     }
 
     /** This is a method of its own so that the quick compiler inlines {@link #step}. */
-    @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
     private static void giveWay() {
         granted += PATIENCE - patience;
         patience = PATIENCE;
+        yieldIfPossible();
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // The scheduler is that of the simulation.
+    static void yieldIfPossible() {
         if (insideProgram() != null && !OwnLoaders.isLoading()) {
             Thread.yield();
         }

@@ -11,6 +11,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.Superclass;
 import java.lang.classfile.constantpool.MemberRefEntry;
@@ -114,8 +115,18 @@ public final class ClassRewriter {
         if (!extendsThread && model.methods().stream().noneMatch(this::concerns)) {
             return bytes;
         }
-        ClassTransform transform =
-                ClassTransform.transformingMethodBodies(this::concerns, CodeTransform.ofStateful(Replacing::new));
+        String name = model.thisClass().asInternalName();
+        ClassTransform transform = (type, element) -> {
+            if (element instanceof MethodModel method && concerns(method)) {
+                // The JDK writes a method anew if its jumps turn out too long.
+                type.transformMethod(
+                        method,
+                        MethodTransform.transformingCode(
+                                CodeTransform.ofStateful(() -> new Replacing(new RacePointMarker(name, method)))));
+            } else {
+                type.with(element);
+            }
+        };
         if (program && model.methods().stream().anyMatch(ClassRewriter::loadsClasses)) {
             transform = transform.andThen(
                     ClassTransform.transformingMethodBodies(ClassRewriter::loadsClasses, new Loading()));
@@ -131,6 +142,11 @@ public final class ClassRewriter {
     private final class Replacing implements CodeTransform {
 
         private final Set<Label> passed = new HashSet<>();
+        private final RacePointMarker points;
+
+        Replacing(RacePointMarker points) {
+            this.points = points;
+        }
 
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
@@ -139,6 +155,9 @@ public final class ClassRewriter {
             }
             if (program && isStep(element)) {
                 code.invokestatic(MACHINE, "step", MethodTypeDesc.of(ConstantDescs.CD_void));
+            }
+            if (program) {
+                points.before(code, element);
             }
             replace(code, element);
         }
@@ -183,16 +202,17 @@ public final class ClassRewriter {
 
     private boolean concerns(MethodModel method) {
         return method.code().isPresent()
-                && method.code().get().elementStream().anyMatch(element -> switch (element) {
-                    case InvokeInstruction call ->
-                        program || target(call) != null || isThreadConstructor(call) || loadsLibrary(call);
-                    case FieldInstruction field -> isStandardStream(field);
-                    case BranchInstruction _ -> program;
-                    case InvokeDynamicInstruction dynamic ->
-                        dynamic.bootstrapArgs().stream()
-                                .anyMatch(argument -> !replacement(argument).equals(argument));
-                    default -> false;
-                });
+                && (program || method.code().get().elementStream().anyMatch(this::isReplacedInJdk));
+    }
+
+    private boolean isReplacedInJdk(CodeElement element) {
+        return switch (element) {
+            case InvokeInstruction call -> target(call) != null || isThreadConstructor(call);
+            case InvokeDynamicInstruction dynamic ->
+                dynamic.bootstrapArgs().stream()
+                        .anyMatch(argument -> !replacement(argument).equals(argument));
+            default -> false;
+        };
     }
 
     private @Nullable ClassDesc target(InvokeInstruction call) {

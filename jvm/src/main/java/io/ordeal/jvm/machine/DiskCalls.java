@@ -3,6 +3,7 @@ package io.ordeal.jvm.machine;
 import io.ordeal.jvm.disk.FileDescription;
 import io.ordeal.jvm.disk.HostDisk;
 import io.ordeal.jvm.hook.Disks;
+import io.ordeal.jvm.hook.RacePoints;
 import io.ordeal.nemesis.fault.CrashPoint;
 import io.ordeal.nemesis.fault.Fault.Attack;
 import io.ordeal.nemesis.fault.Strike;
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
 
 /** Leads the system calls of programs to the disk that their path, descriptor or address belongs to. Files that are on no disk are left alone. */
 final class DiskCalls implements Disks {
+
+    // Race points. The JDK has none, but one of its methods may empty or delete a file and then write it again.
+    private static final int OPENED = RacePoints.number("file opened", 0);
+    private static final int WRITTEN = RacePoints.number("file written", 0);
+    private static final int DELETED = RacePoints.number("file deleted", 0);
 
     private final ProgramSimulation simulation;
     private final VirtualDisk disks;
@@ -179,7 +185,9 @@ final class DiskCalls implements Disks {
             return call.run();
         }
         tell("deletes", place.get());
-        return atPoint(CrashPoint.Call.DELETE, place.filter(DiskCalls::exists), () -> delete(place.get(), call));
+        long done = atPoint(CrashPoint.Call.DELETE, place.filter(DiskCalls::exists), () -> delete(place.get(), call));
+        RacePoints.pass(DELETED);
+        return done;
     }
 
     private long delete(Place place, Call call) throws Throwable {
@@ -230,12 +238,16 @@ final class DiskCalls implements Disks {
         Optional<Place> emptied =
                 mode.truncates() && Files.isRegularFile(path) ? target(path) : Optional.<Place>empty();
         Call opening = () -> open(path, mode, creates, emptied, call);
-        return creates && mode.creates()
+        long descriptor = creates && mode.creates()
                 ? atPoint(CrashPoint.Call.CREATE, name(path), opening)
                 : atPoint(
                         CrashPoint.Call.TRUNCATE,
                         emptied.filter(it -> it.path.toFile().length() > 0),
                         opening);
+        if (mode.writes() && descriptors.containsKey((int) descriptor)) {
+            RacePoints.pass(OPENED);
+        }
+        return descriptor;
     }
 
     private long open(Path path, Mode mode, boolean creates, Optional<Place> emptied, Call call) throws Throwable {
@@ -304,6 +316,7 @@ final class DiskCalls implements Disks {
         if (count > 0 && open.file.mode().synchronous()) {
             sync(open, from, from + count);
         }
+        RacePoints.pass(WRITTEN);
         return count;
     }
 

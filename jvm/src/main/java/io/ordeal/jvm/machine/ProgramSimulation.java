@@ -243,6 +243,11 @@ public final class ProgramSimulation implements Simulator {
         return scheduler.isCarrier(thread);
     }
 
+    /** Says whether the threads of nodes are held up now and then, which exposes races. */
+    public void holdThreads(boolean on) {
+        scheduler.holdThreads(on);
+    }
+
     // Time
 
     /** Returns nanoseconds since the simulation began, whatever the clocks of processes say. */

@@ -2,10 +2,12 @@ package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.hook.EmptyPolls;
 import io.ordeal.jvm.hook.Machine;
+import io.ordeal.jvm.hook.RacePoints;
 import io.ordeal.jvm.machine.SimulatedProcess.Slice;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -48,6 +50,7 @@ final class Scheduler {
     private volatile boolean over;
     private @Nullable SimulatedProcess first;
     private @Nullable Slice running;
+    private boolean holding;
     private long slices;
     private long now;
     private int readings;
@@ -79,6 +82,7 @@ final class Scheduler {
             monitors.release();
         } finally {
             over = true;
+            RacePoints.selectNone();
         }
     }
 
@@ -158,6 +162,10 @@ final class Scheduler {
         EmptyPolls.reset();
         seeds.begin(slices);
         Machine.switched(races && random.nextInt(RARE) == 0 ? random.nextInt(FEW_STEPS) : Integer.MAX_VALUE);
+        RacePoints.selectNone();
+        if (holding && slice.process() != first) {
+            slice.process().holds(random).resume(now);
+        }
         running = slice;
         slice.process().statics().enter();
         simulation.decided(slice.process(), slice.thread().threadId(), ProgramSimulation.THREAD, slice);
@@ -176,7 +184,30 @@ final class Scheduler {
     /** Takes a thread that can go on. */
     void ready(Slice slice) {
         EmptyPolls.reset();
-        ready.add(slice);
+        if (running != null && slice.thread().equals(running.thread()) && RacePoints.takeReached()) {
+            hold(slice);
+        } else {
+            ready.add(slice);
+        }
+    }
+
+    private void hold(Slice slice) {
+        long nanos = slice.process().holds(random).hold(now);
+        simulation.decided(
+                slice.process(),
+                nanos,
+                "hold",
+                () -> String.format(
+                        Locale.ROOT,
+                        "%s for %.1f ms",
+                        slice.get().lines().findFirst().orElse(""),
+                        nanos / 1e6));
+        var _ = timers.add(now + nanos, () -> ready.add(slice));
+    }
+
+    /** Says whether threads of all processes but the first are held up from now on. */
+    void holdThreads(boolean on) {
+        holding = on;
     }
 
     /** Takes a thread that blocks on its carrier. Another thread of the JVM carries all others meanwhile. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Random;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ForkJoinPool;
@@ -57,6 +58,7 @@ public final class SimulatedProcess implements RunningProcess {
     private final List<Slice> stopped = new ArrayList<>();
 
     private @Nullable ForkJoinPool commonPool;
+    private @Nullable ThreadHolds holds;
 
     /** How many threads that are no daemons have begun and not ended. */
     private int threads;
@@ -303,6 +305,14 @@ public final class SimulatedProcess implements RunningProcess {
         var ready = List.copyOf(stopped);
         stopped.clear();
         return ready;
+    }
+
+    /** @param random gives them their seed at the first call */
+    ThreadHolds holds(Random random) {
+        if (holds == null) {
+            holds = new ThreadHolds(random.nextLong());
+        }
+        return holds;
     }
 
     /** Returns whether a thread of it may run now. While it is paused, it keeps the thread for later. */
