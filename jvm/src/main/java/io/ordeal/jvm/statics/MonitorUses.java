@@ -1,5 +1,6 @@
 package io.ordeal.jvm.statics;
 
+import io.ordeal.jvm.hook.RacePoints;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
@@ -9,6 +10,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
@@ -46,6 +48,7 @@ final class MonitorUses implements CodeTransform {
             Set.of("wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V");
 
     private static final ClassDesc LAMBDAS = ClassDesc.of("java.lang.invoke.LambdaMetafactory");
+    private static final ClassDesc RACE_POINTS = ClassDesc.of(RacePoints.class.getName());
     private static final int NONE = -1;
 
     /** For each instruction that enters or leaves a monitor, the variable that has the original object. */
@@ -56,6 +59,7 @@ final class MonitorUses implements CodeTransform {
     MonitorUses(CodeModel code) {
         var entered = new BitSet();
         int last = NONE;
+        int beforeConstant = NONE;
         for (CodeElement element : code) {
             if (element instanceof MonitorInstruction monitor) {
                 if (last == NONE || (monitor.opcode() == Opcode.MONITOREXIT && !entered.get(last))) {
@@ -65,8 +69,16 @@ final class MonitorUses implements CodeTransform {
                 entered.set(last);
                 originals.add(last);
             }
-            last = variable(element, last);
+            if (element instanceof ConstantInstruction) {
+                beforeConstant = last;
+            }
+            last = isRacePoint(element) ? beforeConstant : variable(element, last);
         }
+    }
+
+    /** A race point takes the constant before it, and leaves the stack as it was. */
+    private static boolean isRacePoint(CodeElement element) {
+        return element instanceof InvokeInstruction call && call.owner().matches(RACE_POINTS);
     }
 
     /** Returns the variable that was used last, if its value is on top of the stack. */
