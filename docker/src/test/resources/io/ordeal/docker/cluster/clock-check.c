@@ -3,7 +3,8 @@
 //   clock-check INIT    runs itself under that program
 //
 // Prints a line for each failure, then their number, and ends with 1 if there is one.
-// A busy machine only makes waits longer, which is no failure.
+// A busy machine makes waits longer, which is no failure. It also keeps a timer at its old rate until its process runs again.
+// So the clocks slow down only while every deadline is far away.
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -276,9 +277,11 @@ static void rest(void) {
     pass_true_time(1);
 }
 
-static void change_rate(void) {
-    static int turn;
-    skew(turn++ % 3 == 0 ? "drift 50" : turn % 3 == 0 ? "drift 200" : "drift 100");
+static void raise_rate(void) {
+    static int percent = 100;
+    char how[32];
+    snprintf(how, sizeof how, "drift %d", ++percent);
+    skew(how);
     pass_true_time(4);
 }
 
@@ -289,8 +292,13 @@ static void check_waits(void) {
     skew("reset");
     begin("when the monotonic clock is ahead", 20 * MILLIS, COUNT);
     end(rest);
-    begin("when a slow drift begins", 100 * MILLIS, COUNT);
-    skew("drift 50");
+    begin("when a slow drift begins", 900 * MILLIS, COUNT);
+    for (int i = 0; i < 4; i++) {
+        skew("drift 200");
+        pass_true_time(4);
+        skew("drift 75");
+        pass_true_time(4);
+    }
     end(rest);
     skew("jump -7200000000000");
     begin("during a slow drift, with the wall clock behind", 30 * MILLIS, COUNT);
@@ -300,7 +308,7 @@ static void check_waits(void) {
     skew("drift 100");
     end(rest);
     begin("while the rate keeps changing", 150 * MILLIS, COUNT);
-    end(change_rate);
+    end(raise_rate);
     skew("reset");
     begin("when the wall clock jumps past the deadline", HOUR, BY_WALL_CLOCK);
     skew("jump 3600000000000");
