@@ -152,8 +152,8 @@ public final class ProgramNodes {
             case Fault.Upgrade _ -> Optional.of("all nodes of a simulation have the same version");
             case Fault.FailDisks(var _, DiskFault disk)
             when !(disk instanceof DiskFault.Lasting || disk instanceof DiskFault.FileDamage) ->
-                Optional.of(
-                        "it is not known which files of this program hold its log; name them, as in: damage one flip *.log");
+                Optional.of("it is not known which files of this program hold its log; to damage files, name them"
+                        + " (see docs/damaged-files.md)");
             case Fault.Impair(var _, Impairment impairment) -> refusal(impairment);
             case Fault.Partition _,
                     Fault.CrashPointAmbush _,

@@ -44,8 +44,9 @@ final class LoggedLines {
                 ? List.of()
                 : List.of(String.format(
                         Locale.ROOT,
-                        "the programs logged %,d kinds of lines; the last new kind came with seed %s",
+                        "the programs logged %,d %s; the last new kind came with seed %s",
                         kinds.size(),
+                        kinds.size() == 1 ? "kind of line" : "kinds of lines",
                         newest));
     }
 }
