@@ -29,8 +29,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class HttpServerTest {
 
-    private static final HttpLimits LIMITS = new HttpLimits(
-            4096, 1000, 5000, 3, 2, Duration.ofMillis(300), Duration.ofSeconds(5), Duration.ofMillis(600));
+    /** Longer than a test may take, so that a busy machine closes no connection. */
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    private static final Duration SHORT = Duration.ofMillis(600);
 
     private record PendingRequest(Request request, Consumer<Reply> answer) {
         void reply(String body) {
@@ -57,12 +59,17 @@ class HttpServerTest {
 
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final BlockingQueue<PendingRequest> requests = new LinkedBlockingQueue<>();
-    private final HttpServer edge =
-            new HttpServer(LIMITS, group, (request, answer) -> requests.add(new PendingRequest(request, answer)));
+    private HttpServer edge;
     private int port;
 
     @BeforeEach
     void listen() throws IOException {
+        listen(LONG);
+    }
+
+    private void listen(Duration timeLimit) throws IOException {
+        var limits = new HttpLimits(4096, 1000, 5000, 3, 2, timeLimit.dividedBy(2), LONG, timeLimit);
+        edge = new HttpServer(limits, group, (request, answer) -> requests.add(new PendingRequest(request, answer)));
         port = edge.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty())
                 .getPort();
     }
@@ -300,11 +307,13 @@ class HttpServerTest {
 
     @Test
     void closesSlowAndIdleConnectionsButNotThoseAwaitingResponse() throws Exception {
+        edge.close();
+        listen(SHORT);
         try (Socket slow = connect();
                 Socket idle = connect();
                 Socket waiting = connect()) {
-            write(slow, "PUT / HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc");
             write(waiting, "GET / HTTP/1.1\r\n\r\n");
+            write(slow, "PUT / HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc");
             assertThat(readAll(slow)).isEmpty();
             assertThat(readAll(idle)).isEmpty();
             requests.take().reply("at last");
@@ -425,6 +434,8 @@ class HttpServerTest {
 
     @Test
     void streamedReplyHasNoTimeLimit() throws Exception {
+        edge.close();
+        listen(SHORT);
         try (Socket socket = connect()) {
             write(socket, "GET / HTTP/1.1\r\n\r\n");
             PendingRequest one = requests.take();
