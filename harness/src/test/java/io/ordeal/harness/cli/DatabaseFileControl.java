@@ -23,7 +23,8 @@ class DatabaseFileControl extends ContainerRuns {
 
     @Test
     void transactionsAreAsGoodAsTheirIsolation() throws Exception {
-        CommandResult serializable = test(describe(""), "--schedule", "3s kill all; 3.5s start", "--time-limit", "10");
+        // After a kill, PostgreSQL syncs all its files before it serves. That takes long on a busy disk.
+        CommandResult serializable = test(describe(""), "--schedule", "3s kill all; 3.5s start", "--time-limit", "20");
         assertThat(serializable.code()).as("%s", serializable).isZero();
         assertThat(serializable.out()).contains("valid    serializable");
 
