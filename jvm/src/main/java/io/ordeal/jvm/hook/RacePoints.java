@@ -18,7 +18,8 @@ public final class RacePoints {
 
     /** Returns the number of a point. It is odd, so that any factor mixes it, and fits a short instruction. */
     public static int number(String place, int index) {
-        return (short) ((place.hashCode() * 31 + index) * 0x9e3779b1 >>> 16) | 1;
+        int mixed = (place.hashCode() * 31 + index) * 0x9e3779b1;
+        return (short) (mixed >>> 16) | 1;
     }
 
     /**
