@@ -78,6 +78,7 @@ class RepeatTest {
         assertThat(Difference.of(first.recording(), again.recording()).map(Difference::text))
                 .isEmpty();
         assertThat(line(other, "listings")).isNotEqualTo(line(first, "listings"));
+        assertThat(line(other, "randomDevices")).isNotEqualTo(line(first, "randomDevices"));
         assertThat(line(first, "generatedClasses")).contains("/0x0000000000000000@");
         if (Integer.getInteger("ordeal.scale", 1) > 1) {
             try (WorkerJvm second = WorkerJvm.start()) {
@@ -99,7 +100,7 @@ class RepeatTest {
         assertThat(difference("send").text())
                 .contains("test's thread \"main\" sends other bytes", "both runs are", "Programs.send(")
                 .contains("\\x00version=>>1;", "\\x00version=>>2;")
-                .contains("/dev/urandom by test");
+                .contains("/proc/uptime by test");
     }
 
     @Test
@@ -155,7 +156,7 @@ class RepeatTest {
         }
 
         static void send(Integer variant) throws IOException {
-            new FileInputStream("/dev/urandom").close();
+            new FileInputStream("/proc/uptime").close();
             try (var listener = new ServerSocket(80);
                     var socket = new Socket(InetAddress.getLocalHost(), listener.getLocalPort())) {
                 socket.getOutputStream().write(("\0version=" + variant + ";").getBytes(StandardCharsets.UTF_8));

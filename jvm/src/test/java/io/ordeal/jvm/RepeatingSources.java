@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.process.NodeFolders;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.ref.Cleaner;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.Reference;
@@ -109,6 +111,19 @@ final class RepeatingSources {
         Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.generateKeyPair().getPrivate());
         return List.of(Arrays.hashCode(signature.sign()), new SecureRandom().nextLong());
+    }
+
+    static Object randomDevices() throws IOException {
+        byte[] bytes = new byte[40];
+        try (var stream = new FileInputStream("/dev/urandom");
+                var file = new RandomAccessFile("/dev/random", "r");
+                var channel = Files.newInputStream(Path.of("/dev/urandom"))) {
+            assertThat(stream.read(bytes)).isEqualTo(bytes.length);
+            assertThat(stream.read(bytes, 8, 8)).isEqualTo(8);
+            file.readFully(bytes, 16, 8);
+            assertThat(channel.read(bytes, 24, 8)).isEqualTo(8);
+            return List.of(Arrays.toString(bytes), stream.read(), file.readLong(), file.read());
+        }
     }
 
     static Object watchService() throws Exception {

@@ -49,6 +49,6 @@ class ReplayDifferenceControl {
                         "n1's thread \"main\" waits for another length of time",
                         "both runs are",
                         "Erratic.main(",
-                        "/dev/urandom by n1");
+                        "/proc/sys/kernel/random/uuid by n1");
     }
 }

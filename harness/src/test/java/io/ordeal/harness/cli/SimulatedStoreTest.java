@@ -2,7 +2,6 @@ package io.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.DataInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -66,8 +65,8 @@ class SimulatedStoreTest {
     public static final class Erratic {
         public static void main(String[] arguments) throws Exception {
             Duration delay;
-            try (var random = new FileInputStream("/dev/urandom")) {
-                delay = Duration.ofNanos(1_000_000 + (new DataInputStream(random).readInt() >>> 8));
+            try (var random = new FileInputStream("/proc/sys/kernel/random/uuid")) {
+                delay = Duration.ofNanos(1_000_000 + (Arrays.hashCode(random.readAllBytes()) >>> 8));
             }
             Thread.sleep(delay);
             CarelessStore.start(arguments, delay);

@@ -1,6 +1,7 @@
 package io.ordeal.jvm.jdk;
 
 import static io.ordeal.jvm.jdk.Patch.machine;
+import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_byte;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
@@ -15,10 +16,12 @@ import java.util.List;
 final class EntropyPatch {
     private static final String SECURE = "java/security/SecureRandom";
     private static final String SHA1 = "sun/security/provider/SecureRandom";
+    private static final String BUFFER = "Ljava/nio/ByteBuffer;";
 
     private EntropyPatch() {}
 
     static void declare(Patch patch) {
+        devices(patch);
         patch.atStart(
                 "java/lang/StrictMath",
                 "random()D",
@@ -54,6 +57,35 @@ final class EntropyPatch {
             fill(code.dup().astore(seed))
                     .ifThenElse(CodeBuilder::pop, real -> real.aload(seed).with(call));
         });
+    }
+
+    private static void devices(Patch patch) {
+        String stream = "java/io/FileInputStream";
+        String file = "java/io/RandomAccessFile";
+        String channel = "sun/nio/ch/FileChannelImpl";
+        for (String type : List.of(stream, file)) {
+            patch.atReturn(type, "read()I", code -> afterRead(path(code, type), "readByte", ""));
+        }
+        patch.atReturn(
+                stream, "read([B)I", code -> afterRead(path(code, stream).aload(1).iconst_0(), "readBytes", "[BI"));
+        patch.atReturn(
+                stream, "read([BII)I", code -> afterRead(path(code, stream).aload(1).iload(2), "readBytes", "[BI"));
+        patch.atReturn(
+                file, "readBytes([BII)I", code -> afterRead(path(code, file).aload(1).iload(2), "readBytes", "[BI"));
+        for (String position : List.of("", "J")) {
+            patch.atReturn(
+                    channel,
+                    "read(" + BUFFER + position + ")I",
+                    code -> afterRead(path(code, channel).aload(1), "readBuffer", BUFFER));
+        }
+    }
+
+    private static CodeBuilder path(CodeBuilder code, String type) {
+        return code.aload(0).getfield(ClassDesc.ofInternalName(type), "path", CD_String);
+    }
+
+    private static void afterRead(CodeBuilder code, String method, String target) {
+        Patch.hook(code, "RandomDevices", method, "(ILjava/lang/String;" + target + ")I");
     }
 
     /** Fills the array on the stack if a program asks, and pushes whether it has. */
