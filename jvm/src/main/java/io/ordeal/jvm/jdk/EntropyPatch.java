@@ -67,11 +67,17 @@ final class EntropyPatch {
             patch.atReturn(type, "read()I", code -> afterRead(path(code, type), "readByte", ""));
         }
         patch.atReturn(
-                stream, "read([B)I", code -> afterRead(path(code, stream).aload(1).iconst_0(), "readBytes", "[BI"));
+                stream,
+                "read([B)I",
+                code -> afterRead(path(code, stream).aload(1).iconst_0(), "readBytes", "[BI"));
         patch.atReturn(
-                stream, "read([BII)I", code -> afterRead(path(code, stream).aload(1).iload(2), "readBytes", "[BI"));
+                stream,
+                "read([BII)I",
+                code -> afterRead(path(code, stream).aload(1).iload(2), "readBytes", "[BI"));
         patch.atReturn(
-                file, "readBytes([BII)I", code -> afterRead(path(code, file).aload(1).iload(2), "readBytes", "[BI"));
+                file,
+                "readBytes([BII)I",
+                code -> afterRead(path(code, file).aload(1).iload(2), "readBytes", "[BI"));
         for (String position : List.of("", "J")) {
             patch.atReturn(
                     channel,

@@ -37,7 +37,8 @@ public final class Decisions {
     private static final int WRITTEN_BYTES = 8 << 10;
 
     /** Files whose content comes from the kernel of the machine. */
-    private static final Pattern OF_MACHINE = Pattern.compile("/(dev/(?!null|zero|(\\./)?u?random)|proc/(?!self/fd/)|sys/).*");
+    private static final Pattern OF_MACHINE =
+            Pattern.compile("/(dev/(?!null|zero|(\\./)?u?random)|proc/(?!self/fd/)|sys/).*");
 
     private static boolean jvmHasSimulated;
 
