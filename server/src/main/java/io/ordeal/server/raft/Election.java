@@ -66,6 +66,10 @@ final class Election {
 
     /** The election timeout has expired. Asks the voters whether this node could win an election (thesis 9.6). */
     static RaftState startPreVote(RaftState state, List<Effect> out) {
+        return startPreVote(state, mayBecomeCandidate(state), out);
+    }
+
+    private static RaftState startPreVote(RaftState state, boolean countsVotes, List<Effect> out) {
         out.add(isFirstElection(state) ? new Effect.ShortenElectionTimeout() : new Effect.Arm(Timeout.ELECTION));
         if (mayBecomeCandidate(state) && state.configuration().isMajority(state.self()::equals)) {
             return startElection(state, false, out);
@@ -76,16 +80,14 @@ final class Election {
                         state.term() + 1, true, false, state.log().last()),
                 out);
         return state.withRole(
-                mayBecomeCandidate(state)
-                        ? new PreCandidate(new TreeSet<>(List.of(state.self())))
-                        : Follower.LEADERLESS);
+                countsVotes ? new PreCandidate(new TreeSet<>(List.of(state.self()))) : Follower.LEADERLESS);
     }
 
     /**
-     * Learners do not become candidates. They send pre-vote requests all the same and ignore the votes: so a node that
-     * was removed while it was away learns of it. A voter of the last committed configuration becomes a candidate even
-     * if the latest configuration does not contain it: that one may never be committed, and this node may be the only
-     * one that can get it committed (thesis 4.2.2).
+     * A timeout makes no learner a candidate. It sends pre-vote requests all the same and ignores the votes: so a node
+     * that was removed while it was away learns of it. A voter of the last committed configuration becomes a candidate
+     * even if the latest configuration does not contain it: that one may never be committed, and this node may be the
+     * only one that can get it committed (thesis 4.2.2).
      */
     private static boolean mayBecomeCandidate(RaftState state) {
         return state.configurations().mayVote(state.commitIndex(), state.self());
@@ -166,9 +168,13 @@ final class Election {
     /**
      * The candidate has no leader either and cannot win, but this node might. It need not wait for its own timeout: a
      * pre-vote is always safe, since it changes no term.
+     *
+     * <p>That includes a learner. It is asked only by a candidate whose log has a promotion that a later leader has
+     * dropped. The candidate may need this vote for ever, and refuse its own to all voters. So the learner may be the
+     * only node that can win. Its own vote does not count, and it hands the leadership over after its first commit.
      */
     private static RaftState startPreVoteToo(RaftState state, List<Effect> out) {
-        return state.role() instanceof Follower && mayBecomeCandidate(state) ? startPreVote(state, out) : state;
+        return state.role() instanceof Follower ? startPreVote(state, true, out) : state;
     }
 
     private static boolean isRemoved(RaftState state, NodeId node) {

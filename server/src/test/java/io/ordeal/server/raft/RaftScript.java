@@ -19,6 +19,7 @@ import java.util.Optional;
  * <tr><td>{@code cluster 3 led by n1}<td>the same, and elects a leader without a word
  * <tr><td>{@code restart n1 3 1 2}<td>restarts a node in term 3 with a log of two entries, of the terms 1 and 2
  * <tr><td>{@code elect n1}<td>expires its election timeout, after the others have not heard from a leader for long, and delivers all messages
+ * <tr><td>{@code campaign n1}<td>the same, but delivers messages only until the node leads
  * <tr><td>{@code expire n1 heartbeat}<td>expires one of the timers in {@link Timeout}
  * <tr><td>{@code propose n1 x y}<td>a client of the node proposes two commands
  * <tr><td>{@code snapshot n1 30}<td>the node takes a snapshot of 30 bytes of all that is committed
@@ -43,6 +44,7 @@ final class RaftScript {
             case "cluster" -> start(words);
             case "restart" -> restart(words);
             case "elect" -> cluster.elect(number(words[1]));
+            case "campaign" -> cluster.campaign(number(words[1]));
             case "expire" -> cluster.timeout(number(words[1]), Timeout.valueOf(words[2].toUpperCase(Locale.ROOT)));
             case "propose" -> cluster.propose(number(words[1]), Arrays.copyOfRange(words, 2, words.length));
             case "snapshot" -> cluster.snapshot(number(words[1]), Long.parseLong(words[2]));

@@ -296,9 +296,17 @@ final class TestCluster {
 
     /** Expires the node's election timeout and delivers all replies. */
     void elect(int number) {
+        campaign(number);
+        deliver();
+    }
+
+    /** Expires the node's election timeout, and delivers messages only until it leads. */
+    void campaign(int number) {
         members.keySet().forEach(id -> step(id, new TimedOut(Timeout.LEADER_STICKINESS)));
         timeout(number, Timeout.ELECTION);
-        deliver();
+        while (!network.isEmpty() && !state(number).isLeader()) {
+            deliver(network.remove());
+        }
     }
 
     /** Proposes these commands together; returns the request id of the last. */
