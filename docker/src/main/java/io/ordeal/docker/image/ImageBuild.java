@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -131,7 +132,7 @@ public record ImageBuild(String repository, String dockerfile, SortedMap<String,
         engine.client().listImagesCmd().withLabelFilter(Map.of(LABEL, repository)).exec().stream()
                 .filter(image -> image.getCreated() < yesterday && image.getRepoTags() != null)
                 .flatMap(image -> Stream.of(image.getRepoTags()))
-                .filter(tag -> !tag.equals(current))
+                .filter(tag -> isOwnName(tag) && !tag.equals(current))
                 .forEach(tag -> {
                     try {
                         engine.client().removeImageCmd(tag).exec();
@@ -139,6 +140,11 @@ public record ImageBuild(String repository, String dockerfile, SortedMap<String,
                         // In use, or gone already.
                     }
                 });
+    }
+
+    /** Returns whether {@link #provide} gives such names. The label proves nothing, since images of users inherit it. */
+    boolean isOwnName(String name) {
+        return name.matches("(localhost/|docker\\.io/)?" + Pattern.quote(repository) + ":[0-9a-f]{16}");
     }
 
     private static String failure(String image, String output, SortedMap<String, String> bases) {

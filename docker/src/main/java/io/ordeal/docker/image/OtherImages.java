@@ -1,5 +1,6 @@
 package io.ordeal.docker.image;
 
+import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.command.PullImageResultCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Provides images that others have made: those of a name, and those of a folder with a Dockerfile. */
 public final class OtherImages {
@@ -117,12 +119,17 @@ public final class OtherImages {
                             .formatted(folder, output.text().isEmpty() ? reason(e) : output.text(), folder),
                     e);
         }
-        old.filter(id -> !engine.imageId(image).equals(old)).ifPresent(id -> remove(engine, id));
+        old.filter(id -> !engine.imageId(image).equals(old)).ifPresent(id -> removeIfUnnamed(engine, id));
     }
 
-    private static void remove(Engine engine, String id) {
+    /** An image of the user has the same id if it was built from the same files. Removing an id also removes its last name. */
+    private static void removeIfUnnamed(Engine engine, String id) {
         try {
-            engine.client().removeImageCmd(id).exec();
+            InspectImageResponse image = engine.client().inspectImageCmd(id).exec();
+            if (Stream.of(image.getRepoTags(), image.getRepoDigests())
+                    .allMatch(names -> names == null || names.isEmpty())) {
+                engine.client().removeImageCmd(id).exec();
+            }
         } catch (ConflictException | NotFoundException e) {
             // In use, or gone already.
         }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.image.ImageBuild;
+import io.ordeal.docker.image.OtherImages;
+import io.ordeal.docker.system.ImageSource;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
@@ -61,6 +63,28 @@ class ImageBuildIT {
         for (String image : List.of(first, second)) {
             engine.client().removeImageCmd(image).withForce(true).exec();
         }
+    }
+
+    @Test
+    void buildAfterAnEditRemovesTheOldImageUnlessTheUserHasNamedIt() throws IOException {
+        var source = ImageSource.Folder.of(folder, ImageSource.BuildOptions.DEFAULT);
+        String mine = "ordeal-test-of-user-" + System.nanoTime();
+        String named = buildVersion(source, mine + "-1");
+        engine.client().tagImageCmd(named, mine, "release").exec();
+        String unnamed = buildVersion(source, mine + "-2");
+        buildVersion(source, mine + "-3");
+        engine.client().removeImageCmd(source.image()).exec();
+
+        assertThat(engine.imageId(mine + ":release")).contains(named);
+        assertThat(engine.imageId(unnamed)).isEmpty();
+        engine.client().removeImageCmd(mine + ":release").exec();
+    }
+
+    /** Returns the id of the image. */
+    private String buildVersion(ImageSource.Folder source, String version) throws IOException {
+        Files.writeString(folder.resolve("Dockerfile"), "FROM scratch\nLABEL version=" + version + "\n");
+        return engine.imageId(OtherImages.provide(engine, source, progress::add))
+                .orElseThrow();
     }
 
     @Test
