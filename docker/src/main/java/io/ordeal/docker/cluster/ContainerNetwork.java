@@ -127,11 +127,15 @@ record ContainerNetwork(String name, String subnet, List<String> free) {
     }
 
     private static List<Long> addressesInUse() {
+        return addressesOfThisMachine().stream().map(ContainerNetwork::number).toList();
+    }
+
+    /** Returns the IPv4 addresses of this machine. */
+    static List<InetAddress> addressesOfThisMachine() {
         try {
             return NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(Inet4Address.class::isInstance)
-                    .map(ContainerNetwork::number)
                     .toList();
         } catch (SocketException e) {
             return List.of();

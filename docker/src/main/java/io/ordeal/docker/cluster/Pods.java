@@ -121,7 +121,7 @@ final class Pods {
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE))
                 .withCapAdd(Capability.NET_ADMIN, Capability.NET_RAW, Capability.SYS_PTRACE)
                 .withPortBindings(publications(exposed))
-                .withExtraHosts(settings.networking().extraHosts().toArray(String[]::new))
+                .withExtraHosts(hosts(settings.networking()).toArray(String[]::new))
                 .withSysctls(settings.networking().sysctls());
         settings.limits().sharedMemory().ifPresent(host::withShmSize);
         String id = engine.client()
@@ -142,7 +142,14 @@ final class Pods {
                 .getId();
         Shell shell = Shell.attach(engine, id);
         engine.client().startContainerCmd(id).exec();
+        if (!settings.networking().reachesMachine()) {
+            MachineFence.of(engine).enclose(shell);
+        }
         return new Pod(member, id, binds.getFirst(), shell);
+    }
+
+    private static List<String> hosts(ContainerSettings.Networking networking) {
+        return networking.reachesMachine() ? networking.extraHosts() : MachineFence.hosts(networking.extraHosts());
     }
 
     /** Takes the routes to nodes away that share none of their service's networks with this one. Faults leave routes alone. */

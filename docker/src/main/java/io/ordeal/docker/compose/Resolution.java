@@ -11,9 +11,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reduces a merged project to the services that start and the keys that Ordeal follows. The result needs no other Compose or env file. */
 final class Resolution {
+
+    /** The usual ways to name the engine's machine in a container. */
+    private static final Pattern THIS_MACHINE =
+            Pattern.compile("\\b((host|gateway)\\.(docker|containers)\\.internal|172\\.17\\.0\\.1)\\b");
 
     private final ComposeValue project;
     private final Map<String, String> environment;
@@ -72,7 +78,22 @@ final class Resolution {
                 .with("depends_on", dependencies(service, started))
                 .with("expose", service.at("expose").asTexts(Quantities.ports(service)))
                 .without("env_file", "ports", "profiles");
+        warnOfThisMachine(service);
         return networks.resolve(mounts.resolve(service));
+    }
+
+    private void warnOfThisMachine(ComposeValue service) {
+        var values = new ArrayList<>(service.at("environment").fields().values());
+        List.of("command", "entrypoint", "extra_hosts").forEach(key -> values.addAll(service.elements(key)));
+        for (ComposeValue value : values) {
+            Matcher machine = THIS_MACHINE.matcher(value.text());
+            if (machine.find()) {
+                reading.warn(
+                        value.place(),
+                        "%s is this machine, which nodes cannot reach; use the name of a service"
+                                .formatted(machine.group()));
+            }
+        }
     }
 
     /** A service gets the build of any service that builds its image, because Ordeal never gives an image the user's name for it. */

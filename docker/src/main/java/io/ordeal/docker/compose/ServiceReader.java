@@ -188,6 +188,7 @@ record ServiceReader(ComposeValue service, ComposeValue document, Path base) {
                         .filter(address -> !address.isEmpty())
                         .findFirst(),
                 service.texts("extra_hosts"),
+                false,
                 texts(service.at("sysctls")));
     }
 

@@ -161,6 +161,7 @@ final class SupportedKeys {
                         all -> all.mapFields((_, limit) -> limit.isText() ? limit : only(limit, "soft hard")))
                 .changing("networks", all -> all.mapFields((_, attachment) -> attachment(attachment)))
                 .changing("volumes", all -> all.mapElements(SupportedKeys::mount))
+                .changing("extra_hosts", all -> all.mapElements(SupportedKeys::extraHost))
                 .changing("security_opt", all -> all.mapElements(SupportedKeys::securityOption));
     }
 
@@ -235,6 +236,16 @@ final class SupportedKeys {
                                 refuse(options, List.of(new Refusal("subpath", "", "use a volume of its own"))),
                                 "nocopy",
                                 "labels"));
+    }
+
+    private static ComposeValue extraHost(ComposeValue host) {
+        if (host.text().endsWith(":host-gateway")) {
+            throw refusal(
+                    host,
+                    "it leads to this machine, where your own services may be running."
+                            + " Remove it, and let services reach each other by their names");
+        }
+        return host;
     }
 
     private static ComposeValue securityOption(ComposeValue option) {

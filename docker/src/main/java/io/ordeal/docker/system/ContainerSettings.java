@@ -79,6 +79,7 @@ public record ContainerSettings(
      * @param aliases host names besides those of the service and its nodes, such as its {@code container_name}. In them, <code>{n}</code> stands for the number of a replica
      * @param address a fixed IPv4 address
      * @param extraHosts lines for {@code /etc/hosts}, as {@code name:address}
+     * @param reachesMachine whether the container may connect to the machine that it runs on
      */
     public record Networking(
             List<String> networks,
@@ -86,6 +87,7 @@ public record ContainerSettings(
             Optional<String> hostName,
             Optional<String> address,
             List<String> extraHosts,
+            boolean reachesMachine,
             SortedMap<String, String> sysctls) {
 
         public static final Networking DEFAULT = new Networking(
@@ -94,6 +96,7 @@ public record ContainerSettings(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                true,
                 Collections.emptySortedMap());
     }
 

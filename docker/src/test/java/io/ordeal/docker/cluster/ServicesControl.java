@@ -17,6 +17,7 @@ import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -86,9 +87,16 @@ class ServicesControl {
     Path folder;
 
     private DockerCluster start(Engine engine, String text, String serving) throws IOException {
+        return startResolved(engine, resolve(text), serving);
+    }
+
+    private String resolve(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), text.replace("LISTEN", LISTEN));
-        ComposeProject project =
-                ComposeFile.parse(ComposeFile.resolve(List.of(file), folder, Map.of(), List.of()), folder);
+        return ComposeFile.resolve(List.of(file), folder, Map.of(), List.of());
+    }
+
+    private DockerCluster startResolved(Engine engine, String resolved, String serving) {
+        ComposeProject project = ComposeFile.parse(resolved, folder);
         Roles roles = ComposeSystem.roles(project, List.of()).withServing(List.of(serving));
         var system =
                 ComposeSystem.of("store.yaml", project, roles, new ComposeSystem.Use(8080, "", List.of(), Map.of()));
@@ -171,6 +179,40 @@ class ServicesControl {
         assertThat(inject(cluster, "kill db,gateway-1").tookEffect()).isTrue();
         assertThat(inject(cluster, "start db,gateway-1").tookEffect()).isTrue();
         assertThat(run(cluster, "db", "cat mark").output()).isEqualTo("prepared\n");
+    }
+
+    /** A Compose file with {@code host-gateway} is refused, but a stored plan may have one. */
+    @Test
+    void nodesReachNoServiceOfThisMachine() throws IOException {
+        String stored = resolve("""
+                services:
+                  app:
+                    image: ordeal/base:bookworm
+                    entrypoint: [sh, -c]
+                    command:
+                      - LISTEN
+                    extra_hosts: [machine=10.0.0.1]
+                """).replace("10.0.0.1", "host-gateway");
+        try (var usersDatabase = ServerSocketChannel.open().bind(null);
+                Engine engine = Engine.connect();
+                DockerCluster cluster = startResolved(engine, stored, "app")) {
+            String gateway = cluster.host(new NodeName("app")).replaceFirst("[0-9]+$", "1");
+            for (String host : List.of("machine", "host.docker.internal", gateway, defaultBridge(engine))) {
+                String connect =
+                        "</dev/tcp/%s/%s".formatted(host, usersDatabase.socket().getLocalPort());
+                assertThat(run(cluster, "app", connect).errors())
+                        .as(host)
+                        .containsAnyOf("No route to host", "Connection refused");
+            }
+            usersDatabase.configureBlocking(false);
+            assertThat(usersDatabase.accept()).isNull();
+            assertThat(run(cluster, "app", "</dev/tcp/app/8080").ok()).isTrue();
+        }
+    }
+
+    private static String defaultBridge(Engine engine) {
+        var bridge = engine.client().inspectNetworkCmd().withNetworkId("bridge").exec();
+        return bridge.getIpam().getConfig().getFirst().getGateway();
     }
 
     @Test

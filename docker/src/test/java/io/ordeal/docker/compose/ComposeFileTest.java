@@ -89,6 +89,19 @@ class ComposeFileTest {
                 .anyMatch(line -> line.contains("the command ends before \"&\""));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", textBlock = """
+            environment: {URL: 'pg://host.docker.internal:5432'} -> environment.URL: host.docker.internal
+            command: [relay, --to=172.17.0.1] -> command: 172.17.0.1
+            extra_hosts: [db=172.17.0.1] -> extra_hosts: 172.17.0.1
+            """)
+    void addressOfThisMachineIsAWarning(String line, String warning) throws IOException {
+        assertThat(ComposeFile.warnings(resolve("services:\n  a:\n    image: x\n    " + line + "\n")))
+                .singleElement()
+                .asString()
+                .contains("line 4: services.a." + warning + " is this machine, which nodes cannot reach");
+    }
+
     @Test
     void environmentComesBeforeEnvFiles() throws IOException {
         write(".env", "SET=2\nDOT=3\n");
@@ -200,6 +213,8 @@ class ComposeFileTest {
     @CsvSource(delimiterString = " -> ", quoteCharacter = '`', textBlock = """
             network_mode: host -> network_mode: "host" is not supported: each node needs its own address
             privileged: true -> privileged: "true" is not supported
+            extra_hosts: [host.docker.internal=host-gateway] -> extra_hosts: "host.docker.internal:host-gateway" is not supported: it leads to this machine
+            extra_hosts: {db: host-gateway} -> extra_hosts.db: "db:host-gateway" is not supported: it leads to this machine
             devices: [/dev/fuse] -> devices: not supported
             volumes: [/var/run/docker.sock:/s] -> volumes: "/var/run/docker.sock" is not supported
             volumes: [/proc/1:/s] -> volumes: "/proc/1" is not supported

@@ -96,6 +96,7 @@ class StoredComposeTest {
                         Optional.of("database"),
                         Optional.of("172.30.1.5"),
                         List.of("mail:10.0.0.1"),
+                        false,
                         new TreeMap<>(Map.of("net.core.somaxconn", "512"))));
         assertThat(settings.mounts())
                 .containsExactly(

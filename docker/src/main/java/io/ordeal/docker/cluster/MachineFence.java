@@ -1,0 +1,81 @@
+package io.ordeal.docker.cluster;
+
+import static java.util.stream.Collectors.joining;
+
+import com.github.dockerjava.api.model.Network;
+import io.ordeal.docker.engine.DockerProblem;
+import io.ordeal.docker.engine.Engine;
+import io.ordeal.docker.engine.Shell;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a node from connecting to the machine that it runs on. The user's own services may be running there, at the very
+ * ports that the node's Compose file publishes.
+ *
+ * @param addresses the machine's IPv4 addresses
+ */
+record MachineFence(Collection<String> addresses) {
+
+    /** An address for documentation (RFC 5737), to which pods have no route. */
+    private static final String NOWHERE = "192.0.2.2";
+
+    private static final String RULE = "-A OUTPUT ! -o lo -d %s -p %s -m conntrack --ctstate NEW -j REJECT";
+
+    /** Docker Desktop and Podman resolve these names in every container. */
+    private static final List<String> NAMES =
+            List.of("host.docker.internal", "gateway.docker.internal", "host.containers.internal");
+
+    /** The engine's machine is the gateway of each of its bridges. It may be this machine, too. */
+    static MachineFence of(Engine engine) {
+        var addresses = new TreeSet<String>();
+        ContainerNetwork.addressesOfThisMachine().stream()
+                .filter(address -> !address.isLoopbackAddress())
+                .forEach(address -> addresses.add(address.getHostAddress()));
+        engine.client().listNetworksCmd().exec().stream()
+                .filter(network -> "bridge".equals(network.getDriver()) && network.getIpam() != null)
+                .flatMap(network -> Stream.ofNullable(network.getIpam().getConfig()))
+                .flatMap(List::stream)
+                .map(Network.Ipam.Config::getGateway)
+                .filter(Objects::nonNull)
+                .filter(gateway -> gateway.matches("[0-9.]+"))
+                .forEach(addresses::add);
+        return new MachineFence(addresses);
+    }
+
+    /** Returns lines for {@code /etc/hosts} in which the names of the machine lead nowhere. */
+    static List<String> hosts(List<String> extraHosts) {
+        var hosts = new ArrayList<String>();
+        extraHosts.forEach(host -> hosts.add(host.replaceFirst(":host-gateway$", ":" + NOWHERE)));
+        NAMES.stream()
+                .filter(name -> extraHosts.stream().noneMatch(host -> host.startsWith(name + ":")))
+                .forEach(name -> hosts.add(name + ":" + NOWHERE));
+        return hosts;
+    }
+
+    /**
+     * Makes a pod refuse new connections to the machine, except to its name server. Clients on the machine still get
+     * their answers. Where iptables does not work, only the names of the machine lead nowhere.
+     */
+    void enclose(Shell pod) {
+        String rules = Stream.concat(addresses.stream(), Stream.of("${gateway:-" + NOWHERE + "}"))
+                .flatMap(address -> Stream.of("tcp", "udp ! --dport 53").map(kind -> RULE.formatted(address, kind)))
+                .collect(joining("\n"));
+        Shell.Result result = pod.run("""
+                gateway=$(ip -4 route show default | cut -d ' ' -f 3)
+                ip route add unreachable %s && if iptables -w -nL OUTPUT >/dev/null 2>&1; then
+                iptables-restore -w --noflush <<RULES
+                *filter
+                %s
+                COMMIT
+                RULES
+                fi""".formatted(NOWHERE, rules));
+        if (!result.ok()) {
+            throw new DockerProblem("A node cannot be kept from connecting to this machine: " + result.text());
+        }
+    }
+}
