@@ -21,7 +21,6 @@
     <module>harness</module>
     <module>lab</module>
     <module>junit</module>
-    <module>.ci/lint</module>
     <module>.ci/older</module>
   </modules>
 
@@ -54,8 +53,9 @@
     <palantir.version>2.103.0</palantir.version>
     <!-- Tests that want longer runs read this: mvn verify -Dordeal.scale=10 -->
     <ordeal.scale>1</ordeal.scale>
-    <!-- write: formats the sources instead of checking them -->
-    <ordeal.format>check</ordeal.format>
+    <!-- Tests with the JUnit tag "control" are left to .ci/controls, and those with the tag "nightly" to .ci/nightly. -->
+    <excludedGroups>control, ${nightly.tag}</excludedGroups>
+    <nightly.tag>nightly</nightly.tag>
     <!-- Without this line, -DskipTests would leave the tests with containers. -->
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
@@ -278,11 +278,10 @@
         <configuration>
           <argLine>${test.jvm.arguments}</argLine>
           <trimStackTrace>true</trimStackTrace>
-          <!-- The same on every machine, and long test classes of the harness begin early. -->
+          <!-- The same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <ordeal.scale>${ordeal.scale}</ordeal.scale>
-            <ordeal.format>${ordeal.format}</ordeal.format>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -475,7 +474,67 @@
 
   <profiles>
     <profile>
-      <!-- .ci/controls: the slow tests with real stores and containers, in place of all other tests. -->
+      <!-- The format of the sources, Error Prone and NullAway. -->
+      <id>lint</id>
+      <modules>
+        <module>.ci/lint</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- .ci/check: only the module that has this file compiles and runs its tests. -->
+      <id>other-module</id>
+      <activation>
+        <property>
+          <name>ordeal.having</name>
+        </property>
+        <file>
+          <missing>${basedir}/${ordeal.having}</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- .ci/controls, first part: the tests with the tag "control", in place of all other tests. -->
+      <id>tagged-controls</id>
+      <properties>
+        <groups>control</groups>
+        <excludedGroups>${nightly.tag}</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- .ci/nightly: no tag "nightly" is excluded. -->
+      <id>nightly</id>
+      <properties>
+        <nightly.tag>nothing</nightly.tag>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is asked for by its name runs, whatever its tags are. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>nothing</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>nothing</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- .ci/controls, second part: the classes that run real stores and containers, in place of all other tests. -->
       <id>controls</id>
       <build>
         <plugins>

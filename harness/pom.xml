@@ -59,11 +59,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.palantir.javaformat</groupId>
-      <artifactId>palantir-java-format</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Only for its tests. -->
     <dependency>
       <groupId>org.postgresql</groupId>
@@ -81,7 +76,7 @@
 
   <properties>
     <module.name>io.ordeal.harness</module.name>
-    <test.jvm.arguments>-Xmx3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.arguments>
   </properties>
 
   <build>
@@ -90,8 +85,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- They simulate for minutes in one JVM, which pays for optimised code if that is made as the launcher has it made. -->
-          <argLine>${test.jvm.arguments} -XX:TieredStopAtLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=150000</argLine>
+          <!-- Most of these tests only compute. -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -13,28 +13,55 @@
   <artifactId>ordeal-lint</artifactId>
   <packaging>pom</packaging>
   <name>Ordeal: lint</name>
-  <description>Error Prone and NullAway, for the sources of all modules</description>
+  <description>The format, Error Prone and NullAway, for the sources of all modules</description>
 
   <!-- These checks take three times as long as compiling. One JVM, which soon knows their code, checks all sources, and no module waits for it. -->
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Profiles that choose among the tests of other modules leave this one whole. -->
+    <maven.test.skip>false</maven.test.skip>
+    <groups />
+    <root>${project.basedir}/../..</root>
+    <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</test.jvm.arguments>
   </properties>
 
-  <!--
-    What the sources import. Much of it comes with two modules, so that this one begins when these have been tested. It has one processor while the
-    unit tests of harness have the other, and is over before their tests with containers begin.
-  -->
+  <!-- What the sources import. No module of the project is among it, so lint waits for none. -->
   <dependencies>
     <dependency>
-      <groupId>io.ordeal</groupId>
-      <artifactId>ordeal-histories</artifactId>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.ordeal</groupId>
-      <artifactId>ordeal-server</artifactId>
+      <groupId>at.favre.lib</groupId>
+      <artifactId>bcrypt</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-model</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -198,37 +225,45 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <id>check-sources</id>
+            <id>compile-format-test</id>
             <phase>test-compile</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>
+          </execution>
+          <execution>
+            <!-- After the format, which is quicker to check. -->
+            <id>check-sources</id>
+            <phase>test</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
             <configuration>
+              <outputDirectory>${project.build.directory}/checked</outputDirectory>
               <compileSourceRoots>
-                <root>${project.basedir}/../../histories/src/main/java</root>
-                <root>${project.basedir}/../../histories/src/main/released</root>
-                <root>${project.basedir}/../../histories/src/test/java</root>
-                <root>${project.basedir}/../../server/src/main/java</root>
-                <root>${project.basedir}/../../server/src/test/java</root>
-                <root>${project.basedir}/../../nemesis/src/main/java</root>
-                <root>${project.basedir}/../../nemesis/src/test/java</root>
-                <root>${project.basedir}/../../jvm/src/main/java</root>
-                <root>${project.basedir}/../../jvm/src/test/java</root>
-                <root>${project.basedir}/../../docker/src/main/java</root>
-                <root>${project.basedir}/../../docker/src/test/java</root>
-                <root>${project.basedir}/../../core/src/main/java</root>
-                <root>${project.basedir}/../../core/src/main/released</root>
-                <root>${project.basedir}/../../core/src/test/java</root>
-                <root>${project.basedir}/../../harness/src/main/java</root>
-                <root>${project.basedir}/../../harness/src/test/java</root>
-                <root>${project.basedir}/../../lab/src/main/java</root>
-                <root>${project.basedir}/../../lab/src/test/java</root>
-                <root>${project.basedir}/../../junit/src/main/java</root>
-                <root>${project.basedir}/../../junit/src/test/java</root>
+                <root>${root}/histories/src/main/java</root>
+                <root>${root}/histories/src/main/released</root>
+                <root>${root}/histories/src/test/java</root>
+                <root>${root}/server/src/main/java</root>
+                <root>${root}/server/src/test/java</root>
+                <root>${root}/nemesis/src/main/java</root>
+                <root>${root}/nemesis/src/test/java</root>
+                <root>${root}/jvm/src/main/java</root>
+                <root>${root}/jvm/src/test/java</root>
+                <root>${root}/docker/src/main/java</root>
+                <root>${root}/docker/src/test/java</root>
+                <root>${root}/core/src/main/java</root>
+                <root>${root}/core/src/main/released</root>
+                <root>${root}/core/src/test/java</root>
+                <root>${root}/harness/src/main/java</root>
+                <root>${root}/harness/src/test/java</root>
+                <root>${root}/lab/src/main/java</root>
+                <root>${root}/lab/src/test/java</root>
+                <root>${root}/junit/src/main/java</root>
+                <root>${root}/junit/src/test/java</root>
+                <root>${project.basedir}/src/test/java</root>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
-                <!-- The manifest of the server's jar names jars that lie beside it only once it is installed. -->
-                <arg>-Xlint:-path</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- No class files are needed. -->
@@ -271,22 +306,59 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>check-format</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <failIfNoTests>true</failIfNoTests>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- mvn package -DskipTests: those who leave out the tests want the jars. -->
-      <id>without-tests</id>
+      <!-- .ci/check: the sources of one module. The others are only looked up. -->
+      <id>one-module</id>
       <activation>
         <property>
-          <name>skipTests</name>
-          <value>true</value>
+          <name>ordeal.module</name>
         </property>
       </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-sources</id>
+                <configuration>
+                  <compileSourceRoots combine.self="override">
+                    <root>${root}/${ordeal.module}/src/main/java</root>
+                    <root>${root}/${ordeal.module}/src/main/released</root>
+                    <root>${root}/${ordeal.module}/src/test/java</root>
+                  </compileSourceRoots>
+                  <compilerArgs combine.children="append">
+                    <arg>-implicit:none</arg>
+                    <arg>-sourcepath</arg>
+                    <arg>${ordeal.sources}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

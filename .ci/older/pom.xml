@@ -18,6 +18,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The test with containers is a control. -->
+    <skipITs>true</skipITs>
     <junit.module>${project.basedir}/../../junit</junit.module>
   </properties>
 
@@ -163,6 +165,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tagged-controls</id>
+      <properties>
+        <skipITs>false</skipITs>
+      </properties>
+    </profile>
     <profile>
       <id>quick</id>
       <activation>

@@ -11,12 +11,21 @@ import java.util.stream.Stream;
 final class SourceFiles {
 
     private static final List<String> MODULES =
-            List.of("histories", "server", "nemesis", "jvm", "docker", "core", "harness", "lab", "junit");
+            List.of("histories", "server", "nemesis", "jvm", "docker", "core", "harness", "lab", "junit", ".ci/lint");
+
+    private static List<Path> all = List.of();
 
     private SourceFiles() {}
 
     /** Returns the Java files of all modules, sorted. Expects the folder of the harness module as working directory. */
-    static List<Path> all() throws IOException {
+    static synchronized List<Path> all() throws IOException {
+        if (all.isEmpty()) {
+            all = find();
+        }
+        return all;
+    }
+
+    private static List<Path> find() throws IOException {
         Path root = Path.of("..").toRealPath();
         var folders = new ArrayList<Path>();
         MODULES.forEach(module -> folders.add(root.resolve(module).resolve("src")));
