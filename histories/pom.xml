@@ -57,16 +57,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Most of these tests only compute. -->
-          <forkCount>2</forkCount>
-          <!-- The longest test, DifferentialTest, begins early. -->
-          <runOrder>alphabetical</runOrder>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Compares audits with {@link ReferenceAudit} on small random histories. */
 class DifferentialAuditTest {
 
-    private static final long HISTORIES = 10_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 1_000L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     @Test

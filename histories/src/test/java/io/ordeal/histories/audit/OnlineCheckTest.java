@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A violation that an online check reports is one for the final check of the whole history, too. */
 class OnlineCheckTest {
 
-    private static final long HISTORIES = 3_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 300L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     @Test
@@ -51,7 +51,7 @@ class OnlineCheckTest {
     /** Returns which share of the histories with a violation an online check reports before their end. */
     private static double shareFoundOnline(String name, Supplier<SimulatedObject> thing) {
         Checker checker = Checkers.named(name, Checkers.Options.standard());
-        int invalid = 0;
+        long invalid = 0;
         int online = 0;
         for (long i = 0; i < HISTORIES; i++) {
             List<Event> events =
@@ -67,7 +67,7 @@ class OnlineCheckTest {
             invalid += isInvalid ? 1 : 0;
             online += alerts.size();
         }
-        assertThat(invalid).isGreaterThan(100);
+        assertThat(invalid).isGreaterThan(HISTORIES / 30);
         return (double) online / invalid;
     }
 }

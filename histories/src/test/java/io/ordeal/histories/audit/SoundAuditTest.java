@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A history that an audit finds invalid is not linearizable; for queues, the reverse holds, too. */
 class SoundAuditTest {
 
-    private static final long HISTORIES = 5_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 500L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     @Test

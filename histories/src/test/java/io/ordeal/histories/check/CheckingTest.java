@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class CheckingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5})
+    @Tag("control")
     void historyBeyondMemoryLimitIsUnknownWithExplainedBeginning(int values) {
         RegisterHistories plan = values == 0
                 ? RegisterHistories.unique(1, 100_000, 10, 0.05)
@@ -114,6 +116,7 @@ class CheckingTest {
     }
 
     @Test
+    @Tag("control")
     void violationAfterMemoryLimitIsUnknown() {
         RegisterHistories plan = RegisterHistories.unique(1, 100_000, 10, 0.05).with(new Flaw.Phantom(0.9));
 
@@ -122,6 +125,7 @@ class CheckingTest {
     }
 
     @Test
+    @Tag("control")
     void keysShareMemoryLimit() {
         var events = new ArrayList<Event>();
         for (int key = 0; key < 100; key++) {

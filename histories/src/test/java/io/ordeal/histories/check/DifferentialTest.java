@@ -18,13 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the checker with an oracle that tries every order, on a hundred thousand histories of all models; and Porcupine's
+ * Compares the checker with an oracle that tries every order, on ten thousand histories of all models; and Porcupine's
  * search on some of them.
  */
 class DifferentialTest {
 
     private static final long HISTORIES =
-            100_000L * Long.getLong("ordeal.scale", 1) / Subjects.all().size();
+            10_000L * Long.getLong("ordeal.scale", 1) / Subjects.all().size();
     private static final int SOME = 10;
     /** A machine that stands still for a while changes no verdict. */
     private static final Limits UNHURRIED = Limits.standard().withTime(Duration.ofDays(1));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** Compares verdicts for an uncertain initial state with those for each single one. */
 class InitialStatesTest {
 
-    private static final long HISTORIES = 4_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 400L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     @Test

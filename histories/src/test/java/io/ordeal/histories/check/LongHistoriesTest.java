@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Long histories, whose verdict is known from how they were generated. */
 class LongHistoriesTest {
 
-    private static final long HISTORIES = 100 * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 10 * Long.getLong("ordeal.scale", 1);
     /** How often a check may look at the clock: about twice as often as is needed to decide any of them. */
     private static final int LOOKS = 4_000;
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class ManyPendingTest {
 
     @ParameterizedTest
     @EnumSource(Algorithm.class)
+    @Tag("control")
     void decidesChainOfPendingOperations(Algorithm algorithm) {
         for (int clients : new int[] {65, 100, 200}) {
             assertThat(checker.by(algorithm).check(chain(clients, -1))).isInstanceOf(Verdict.Valid.class);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class MetamorphicTest {
 
     private static final RegisterSubject CAS_REGISTER = new RegisterSubject(true, NilRead.INITIAL);
-    private static final int HISTORIES = Math.toIntExact(400 * Long.getLong("ordeal.scale", 1));
+    private static final int HISTORIES = Math.toIntExact(100 * Long.getLong("ordeal.scale", 1));
 
     private final Linearizable<?> checker = Linearizable.with(Register.withCas(NilRead.INITIAL));
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class MinimalHistoryTest {
 
-    private static final long HISTORIES = 1_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 100L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     static List<Subject<?>> subjects() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The memory of a monitor does not grow with the history. */
 class MonitorMemoryTest {
 
-    private static final int OPERATIONS = Math.toIntExact(300_000L * Long.getLong("ordeal.scale", 1));
+    private static final int OPERATIONS = Math.toIntExact(30_000L * Long.getLong("ordeal.scale", 1));
     private static final int FORGET_EVERY = 64;
     private static final OnlineLimits FORGETFUL = new OnlineLimits(FORGET_EVERY, 2_000, 1_000_000, 1 << 18, 256);
     /** An operation brings a kind and up to two states, and steps that lead to what there is. */

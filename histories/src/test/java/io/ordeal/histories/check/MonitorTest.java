@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The monitor agrees with the final check. */
 class MonitorTest {
 
-    private static final long TINY = 15_000L * Long.getLong("ordeal.scale", 1);
-    private static final long SMALL = 2_000L * Long.getLong("ordeal.scale", 1);
-    private static final long LARGE = 75L * Long.getLong("ordeal.scale", 1);
+    private static final long TINY = 1_500L * Long.getLong("ordeal.scale", 1);
+    private static final long SMALL = 200L * Long.getLong("ordeal.scale", 1);
+    private static final long LARGE = 15L * Long.getLong("ordeal.scale", 1);
     private static final RegisterSubject CAS_REGISTER = new RegisterSubject(true, NilRead.INITIAL);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 

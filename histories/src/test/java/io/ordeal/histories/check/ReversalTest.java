@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A history of some objects is valid if and only if the history with reversed time and inverse operations is. */
@@ -80,6 +81,7 @@ class ReversalTest {
     }
 
     @Test
+    @Tag("control")
     void reversedEmptyQueueKeepsVerdict() {
         queue(200, 1);
     }

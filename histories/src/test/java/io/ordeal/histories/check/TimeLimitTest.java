@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every phase of a check reads the clock regularly, and stops soon after the time limit. */
+@Tag("control")
 class TimeLimitTest {
 
     private static final int OPERATIONS = 30_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.mutation.Mutant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ class WitnessVerifierTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("control")
     void trialFindsMissingCondition(Mutant mutant) {
         assertThat(mutant.disagreement(WitnessVerifierTrial.class)).isPresent();
     }

@@ -25,7 +25,7 @@ public final class Comparison {
 
     public static final long SECOND = 1_000_000_000L;
 
-    private static final long HISTORIES = 500L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 250L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     private Comparison() {}

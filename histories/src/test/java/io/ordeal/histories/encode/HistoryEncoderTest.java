@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,6 +150,7 @@ class HistoryEncoderTest {
     }
 
     @Test
+    @Tag("control")
     void estimatesItsMemory() {
         HistoryEncoder<Optional<Object>> few = encoder(
                 MODEL, RegisterHistories.few(1, 200_000, 5, 0, 5).events().toList());

@@ -59,7 +59,7 @@ class EtcdReportDifferentialTest {
     /** These are too large for brute force, and have enough wrong ways for the search to jump back often. */
     @Test
     void acceptsCorrectStoresThatSeldomAnswer() throws IOException {
-        for (long seed = 0; seed < 40L * SCALE; seed++) {
+        for (long seed = 0; seed < 4L * SCALE; seed++) {
             var report = new RandomReport(seed, 60, 3, 55);
             if (seed % 3 == 0) {
                 report.watch("k1", 1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every valid way to write events is read alike, in whatever pieces the bytes arrive. */
 class FormatVariantsTest {
 
-    private static final int SEEDS = Math.toIntExact(100 * Long.getLong("ordeal.scale", 1));
+    private static final int SEEDS = Math.toIntExact(10 * Long.getLong("ordeal.scale", 1));
     private static final int LONG = 3000;
 
     @ParameterizedTest

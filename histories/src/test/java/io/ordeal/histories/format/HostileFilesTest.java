@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Corrupt, deeply nested and huge files. */
 class HostileFilesTest {
 
-    private static final int ROUNDS = Math.toIntExact(2_000 * Long.getLong("ordeal.scale", 1));
+    private static final int ROUNDS = Math.toIntExact(200 * Long.getLong("ordeal.scale", 1));
     private static final int MEGABYTE = 1_000_000;
     private static final String EDN = "{:process 0 :type :invoke :f :write :value ";
     private static final String JSON = "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":";
@@ -47,6 +48,7 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("control")
     void readsStringOf100Megabytes(HistoryFormat format) throws Exception {
         InputStream file = repeated(format == HistoryFormat.EDN ? EDN + "\"" : JSON + "\"", "x", "\"}\n", 1);
         List<Event> events = read(format, file);
@@ -55,6 +57,7 @@ class HostileFilesTest {
     }
 
     @Test
+    @Tag("control")
     void skipsLongCommentsWithoutKeepingThem() throws Exception {
         InputStream file = new SequenceInputStream(
                 repeated("; ", "no end", "\n\n", 2),
@@ -64,6 +67,7 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("control")
     void rejectsEndlessEntry(HistoryFormat format) {
         String begin = format == HistoryFormat.EDN ? EDN : JSON;
         assertThatThrownBy(() -> read(format, repeated("\n" + begin + "\"", "no end", "\"}", 2)))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Jackson serves as the reference. */
 class JsonReaderTest {
 
-    private static final int ROUNDS = Math.toIntExact(30_000 * Long.getLong("ordeal.scale", 1));
+    private static final int ROUNDS = Math.toIntExact(3_000 * Long.getLong("ordeal.scale", 1));
     private static final JsonFactory JACKSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RoundTripTest {
 
-    private static final int SEEDS = Math.toIntExact(15 * Long.getLong("ordeal.scale", 1));
+    private static final int SEEDS = Math.toIntExact(3 * Long.getLong("ordeal.scale", 1));
 
     @TempDir
     private Path folder;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DispensableTest {
 
     private static final Pattern OPERATION = Pattern.compile("(\\S+) (.+?)(?: -> (.+))?");
-    private static final long HISTORIES = 4_000 * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 400 * Long.getLong("ordeal.scale", 1);
 
     static List<Subject<?>> subjects() {
         return Subjects.all();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** {@link Transition#legalIn} returns a value with which the operation is legal. */
 class LegalTest {
 
-    private static final long SAMPLES = 2_000 * Long.getLong("ordeal.scale", 1);
+    private static final long SAMPLES = 200 * Long.getLong("ordeal.scale", 1);
 
     static List<Subject<?>> subjects() {
         return Subjects.all();

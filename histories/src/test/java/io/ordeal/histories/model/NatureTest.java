@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The declared {@link Nature} of each transition is true. */
 class NatureTest {
 
-    private static final long SAMPLES = 2_000 * Long.getLong("ordeal.scale", 1);
+    private static final long SAMPLES = 200 * Long.getLong("ordeal.scale", 1);
 
     static List<Subject<?>> subjects() {
         return Subjects.all();

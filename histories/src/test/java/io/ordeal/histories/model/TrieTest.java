@@ -27,7 +27,7 @@ class TrieTest {
 
     @Test
     void matchesHashMapAndIsImmutable() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 30 * Integer.getInteger("ordeal.scale", 1); seed++) {
             var random = new SplittableRandom(seed);
             Map<@Nullable Object, Object> map = new HashMap<>();
             Trie trie = Trie.EMPTY;

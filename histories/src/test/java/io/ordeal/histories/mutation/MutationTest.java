@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Each {@link Trial} finds the defects that are listed in the file of its name, {@code *.mutants}, planted one at a time. To list
  * one, write a line {@code package/Source: what stands in it once ==> what stands there instead}.
  */
+@Tag("control")
 class MutationTest {
 
     private static final Path RESOURCES = Path.of("src/test/resources");

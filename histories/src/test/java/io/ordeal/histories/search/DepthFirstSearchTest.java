@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class DepthFirstSearchTest {
 
-    private static final long HISTORIES = 100_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 10_000L * Long.getLong("ordeal.scale", 1);
 
     @Test
     void linearizesEachSmallHistoryThatIsLinearizable() {

@@ -7,12 +7,14 @@ import io.ordeal.histories.datatype.DataTypes;
 import io.ordeal.histories.encode.SearchResult.Invalid;
 import io.ordeal.histories.generate.Flaw;
 import io.ordeal.histories.generate.RegisterHistories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilitySearchTest {
 
     /** Near position 5,566 this history has a linearization that takes much more work than this to find. */
     @Test
+    @Tag("control")
     void violationIsFoundBehindAPartThatIsHardToLinearize() {
         var encoding = RegisterHistories.few(92, 9482, 21, 0.01, 9)
                 .with(new Flaw.Phantom(0.9))

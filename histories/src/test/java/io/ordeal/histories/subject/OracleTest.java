@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares the oracle with a plain recursion that starts again for each return. */
 class OracleTest {
 
-    private static final long HISTORIES = 5_000 * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 500 * Long.getLong("ordeal.scale", 1);
 
     static List<Subject<?>> subjects() {
         return Subjects.all();

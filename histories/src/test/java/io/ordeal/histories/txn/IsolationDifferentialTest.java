@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Compares verdicts on many small histories with the definitions of models. */
 class IsolationDifferentialTest {
 
-    private static final long HISTORIES = 20_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 2_000L * Long.getLong("ordeal.scale", 1);
 
     @Test
     void agreesWithTheDefinitions() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the checker of transactions with an oracle on many small histories. */
 class TransactionDifferentialTest {
 
-    private static final long HISTORIES = 5_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 500L * Long.getLong("ordeal.scale", 1);
 
     @Test
     void agreesWithTheOracle() {

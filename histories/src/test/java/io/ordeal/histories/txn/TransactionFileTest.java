@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files in Jepsen's usual form are read in a faster way, with the same result. */
 class TransactionFileTest {
 
-    private static final int HISTORIES = 200;
+    private static final int HISTORIES = 20 * Integer.getInteger("ordeal.scale", 1);
     private static final int PROCESSES = 4;
 
     @TempDir

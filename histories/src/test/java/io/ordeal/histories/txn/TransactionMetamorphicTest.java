@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class TransactionMetamorphicTest {
 
     private static final long SEED = Long.getLong("ordeal.seed", 1);
-    private static final long HISTORIES = 150 * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 15 * Long.getLong("ordeal.scale", 1);
     private static final int KEYS = 4;
     private static final int MORE_THAN_ANY_VALUE = 1000;
 

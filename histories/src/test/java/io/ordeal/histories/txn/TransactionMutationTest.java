@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.mutation.Mutant;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@link TransactionTrial} or {@link IsolationTrial} finds it if a condition of the checker is missing or wrong. */
+@Tag("control")
 class TransactionMutationTest {
 
     static Stream<Mutant> mutants() {

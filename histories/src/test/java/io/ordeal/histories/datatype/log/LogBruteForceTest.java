@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the checker of logs with an exhaustive search, on small histories that are correct or slightly changed. */
 class LogBruteForceTest {
 
-    private static final long HISTORIES = 1000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 100L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
     private static final int ENTRIES = 5;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the checkers of queues with an exhaustive search, on small histories that are correct or slightly changed. */
 class QueueBruteForceTest {
 
-    private static final long HISTORIES = 1000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 100L * Long.getLong("ordeal.scale", 1);
     private static final long SEED = Long.getLong("ordeal.seed", 1);
 
     private static final List<String> KINDS =

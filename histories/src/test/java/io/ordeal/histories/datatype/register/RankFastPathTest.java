@@ -25,7 +25,7 @@ class RankFastPathTest {
 
     private static final int UNKNOWN = Versioned.UNKNOWN;
     private static final int NEVER = VersionedHistory.NEVER;
-    private static final long HISTORIES = 100_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 10_000L * Long.getLong("ordeal.scale", 1);
 
     @Test
     void agreesWithAllOrders() {

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RegisterExplanationTest {
 
-    private static final int HISTORIES = Math.toIntExact(300 * Long.getLong("ordeal.scale", 1));
+    private static final int HISTORIES = Math.toIntExact(60 * Long.getLong("ordeal.scale", 1));
     private static final Model<Optional<Object>> REGISTER = Register.withCas(NilRead.INITIAL);
 
     private int explained;

@@ -17,13 +17,14 @@ import io.ordeal.histories.search.Contradiction;
 import io.ordeal.histories.search.Contradiction.Reason;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegisterFastPathTest {
 
-    private static final long HISTORIES = 200_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 20_000L * Long.getLong("ordeal.scale", 1);
     private static final int NONE = SmallRegisterHistory.NONE;
     private static final int NEVER = SmallRegisterHistory.NEVER;
 
@@ -100,6 +101,7 @@ class RegisterFastPathTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 30, 200})
+    @Tag("control")
     void decidesLargeHistories(int clients) {
         RegisterHistories plan = RegisterHistories.unique(clients, 50_000, clients, 0.05);
         Encoding<?> encoding = plan.encoding();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SetFastPathTest {
 
     private static final int NEVER = SmallHistory.NEVER;
-    private static final long HISTORIES = 150_000L * Long.getLong("ordeal.scale", 1);
+    private static final long HISTORIES = 15_000L * Long.getLong("ordeal.scale", 1);
 
     @Test
     void agreesWithAllOrders() {

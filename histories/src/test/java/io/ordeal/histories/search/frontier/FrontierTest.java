@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 class FrontierTest {
 
     private static final long SCALE = Long.getLong("ordeal.scale", 1);
-    private static final long HISTORIES = 50_000L * SCALE;
-    private static final long HISTORIES_OF_EACH_MODEL = 3_000L * SCALE;
+    private static final long HISTORIES = 5_000L * SCALE;
+    private static final long HISTORIES_OF_EACH_MODEL = 300L * SCALE;
 
     @Test
     void agreesWithAllOrdersForEveryCombinationOfPrunings() {

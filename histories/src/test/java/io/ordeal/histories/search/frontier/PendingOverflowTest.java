@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.histories.mutation.Mutant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** More operations are pending than there are slots. */
+@Tag("control")
 class PendingOverflowTest {
 
     private static Mutant mutant(String file, String find, String replace) {

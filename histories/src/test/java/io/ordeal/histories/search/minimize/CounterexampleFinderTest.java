@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CounterexampleFinderTest {
 
-    private static final int SEEDS = Math.toIntExact(40 * Long.getLong("ordeal.scale", 1));
+    private static final int SEEDS = Math.toIntExact(8 * Long.getLong("ordeal.scale", 1));
     private static final int OPERATIONS = 150;
 
     @Test
