@@ -70,8 +70,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Some of these tests compute, and others wait; so do those of other modules at the same time. -->
-          <forkCount>2</forkCount>
+          <!-- Servers log the failures that these tests cause. The output is in target/surefire-reports. -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
       </plugin>
       <plugin>

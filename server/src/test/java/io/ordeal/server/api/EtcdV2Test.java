@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -247,6 +248,7 @@ class EtcdV2Test {
         }
 
         @Test
+        @Tag("control")
         void acceptsFormOfSeparatorsOnly() {
             byte[] body = new byte[10 << 20];
             Arrays.fill(body, (byte) '&');

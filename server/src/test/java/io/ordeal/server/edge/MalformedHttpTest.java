@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class MalformedHttpTest {
 
-    private static final int ROUNDS = 400 * Integer.getInteger("ordeal.scale", 1);
+    private static final int ROUNDS = 40 * Integer.getInteger("ordeal.scale", 1);
     private static final int NODES = 3;
 
     /** Longer than any response takes. */

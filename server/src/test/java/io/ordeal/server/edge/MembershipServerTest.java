@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -316,6 +317,7 @@ class MembershipServerTest {
     }
 
     @Test
+    @Tag("control")
     void joinErrorsNameTheReason() throws Exception {
         try (var cluster = new LoopbackCluster(parent, 3)) {
             startThree(cluster);

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,7 @@ class SnapshotServerTest {
 
     /** Large entries also trigger a snapshot. */
     @Test
+    @Tag("control")
     void takesSnapshotAfterManyBytes() throws Exception {
         try (var cluster = new LoopbackCluster(parent, 1)) {
             cluster.start(0);
@@ -128,6 +130,7 @@ class SnapshotServerTest {
 
     /** The others have discarded the first entries, so it can only get them in a snapshot. */
     @Test
+    @Tag("control")
     void sendsSnapshotToFollowerThatLagsBehind() throws Exception {
         try (var cluster = new LoopbackCluster(parent, 3)) {
             start(cluster, 0);

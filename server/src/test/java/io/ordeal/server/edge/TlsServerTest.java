@@ -31,6 +31,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +152,7 @@ class TlsServerTest {
     }
 
     @Test
+    @Tag("control")
     void requiresClientCertificateIfConfigured() throws Exception {
         String authority = ours().authorityFile().toString();
         for (List<String> flags : List.of(
@@ -221,6 +223,7 @@ class TlsServerTest {
     }
 
     @Test
+    @Tag("control")
     void membersFormClusterOverTls() throws Exception {
         var ports = FreePorts.find(3);
         String members =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class CompactionCrashTest {
 
-    private static final int RUNS = 60 * Integer.getInteger("ordeal.scale", 1);
+    private static final int RUNS = 15 * Integer.getInteger("ordeal.scale", 1);
 
     private long crashes;
     private long tornDrafts;

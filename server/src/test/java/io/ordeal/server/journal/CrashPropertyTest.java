@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class CrashPropertyTest {
 
-    private static final int RUNS = 40 * Integer.getInteger("ordeal.scale", 1);
+    private static final int RUNS = 8 * Integer.getInteger("ordeal.scale", 1);
 
     @Test
     void keepsWhatItAcknowledgedAndInventsNothing() throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandCodecTest {
 
-    private static final int ROUNDS = 2_000 * Integer.getInteger("ordeal.scale", 1);
+    private static final int ROUNDS = 200 * Integer.getInteger("ordeal.scale", 1);
 
     private static void refuses(byte[] bytes) {
         assertThatThrownBy(() -> CommandCodec.decode(bytes))

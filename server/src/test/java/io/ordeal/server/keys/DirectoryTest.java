@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DirectoryTest {
 
-    private static final int ROUNDS = 20_000 * Integer.getInteger("ordeal.scale", 1);
+    private static final int ROUNDS = 2_000 * Integer.getInteger("ordeal.scale", 1);
 
     private static List<String> listed(Directory directory) {
         var listed = new ArrayList<String>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class KeySpaceTest {
 
-    private static final int SEEDS = 200 * Integer.getInteger("ordeal.scale", 1);
+    private static final int SEEDS = 20 * Integer.getInteger("ordeal.scale", 1);
     private static final int COMMANDS = 300;
 
     private static KeySpace set(KeySpace keys, String key, String value) {

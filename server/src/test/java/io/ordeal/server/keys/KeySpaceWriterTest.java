@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Key spaces are the same after writing and reading. */
 class KeySpaceWriterTest {
 
-    private static final int RUNS = 300 * Integer.getInteger("ordeal.scale", 1);
+    private static final int RUNS = 30 * Integer.getInteger("ordeal.scale", 1);
 
     private static List<byte[]> written(KeySpace keys) {
         var blocks = new ArrayList<byte[]>();

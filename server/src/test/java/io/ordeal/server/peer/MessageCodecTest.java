@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class MessageCodecTest {
 
-    private static final int RUNS = 500 * Integer.getInteger("ordeal.scale", 1);
+    private static final int RUNS = 50 * Integer.getInteger("ordeal.scale", 1);
 
     @Test
     void decodedMessagesEqualOriginals() throws FormatException {

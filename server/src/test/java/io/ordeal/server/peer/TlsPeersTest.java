@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,12 +106,14 @@ class TlsPeersTest {
     }
 
     @Test
+    @Tag("control")
     void aCertificateForAnotherHostIsRejected() throws Exception {
         assertThat(speaks(ours().files(true), ours().files(true), "localhost", 150))
                 .isFalse();
     }
 
     @Test
+    @Tag("control")
     void aCertificateOfAnotherAuthorityIsRejected() throws Exception {
         var mixed = new TlsFiles(
                 "peer-",

@@ -26,6 +26,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("control")
     void reloadsValidFilesOnly() throws Exception {
         var first = ours().issue();
         ours().write(first);
@@ -143,6 +145,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("control")
     void reloadsTrustedCaAlone() throws Exception {
         ours().write(ours().issue());
         Certificates theirs = Certificates.in(folder.resolve("theirs"));
