@@ -4,6 +4,8 @@ import io.ordeal.jvm.jdk.PatchedJdk;
 import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;
+import io.ordeal.jvm.worker.WorkerJvm;
+import io.ordeal.jvm.worker.WorkerTask;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Methods that must do the same on the machine and in a simulation. Each class of them is simulated in one JVM. */
+/** Methods that must do the same on the machine and in a simulation. All are simulated in one JVM. */
 final class Conformance {
 
     private static final String PASSED = "passed";
@@ -38,7 +40,9 @@ final class Conformance {
     /** Returns a test for each method of a class, which is performed only in a simulation. */
     static Stream<DynamicTest> simulated(Class<?> type) throws IOException, InterruptedException {
         Path results = Files.createTempDirectory("conformance");
-        simulate(Conformance.class, type.getName(), results.toString());
+        try (WorkerJvm jvm = WorkerJvm.take()) {
+            jvm.perform(new AllMethods(type, results.toString()), () -> false).orElseThrow();
+        }
         return methods(type)
                 .map(method -> DynamicTest.dynamicTest(method.getName() + " in a simulation", () -> {
                     String result = Files.readString(results.resolve(method.getName()));
@@ -82,21 +86,24 @@ final class Conformance {
         return output;
     }
 
-    /** @param arguments name of a class, and a folder for the results of its methods */
-    public static void main(String[] arguments) throws Exception {
-        Path results = Path.of(arguments[1]);
-        for (Method method : methods(Class.forName(arguments[0])).toList()) {
-            String result = PASSED;
-            try {
-                run(1, results.resolve("files of " + method.getName()), arguments[0], method.getName());
-            } catch (IllegalStateException e) {
-                var text = new StringWriter();
-                e.printStackTrace(new PrintWriter(text, true));
-                result = text.toString();
+    /** @param folder for the result of each method of the class */
+    private record AllMethods(Class<?> type, String folder) implements WorkerTask<String> {
+        @Override
+        public String perform() throws IOException, InterruptedException {
+            Path results = Path.of(folder);
+            for (Method method : methods(type).toList()) {
+                String result = PASSED;
+                try {
+                    run(1, results.resolve("files of " + method.getName()), type.getName(), method.getName());
+                } catch (IllegalStateException e) {
+                    var text = new StringWriter();
+                    e.printStackTrace(new PrintWriter(text, true));
+                    result = text.toString();
+                }
+                Files.writeString(results.resolve(method.getName()), result);
             }
-            Files.writeString(results.resolve(method.getName()), result);
+            return folder;
         }
-        System.exit(0);
     }
 
     /**

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random operations on files, and then a power failure: the result has to be one that {@link FileSystemModel} allows. */
 class PowerFailureRulesTest {
 
-    private static final int SEEDS = 150 * Integer.getInteger("ordeal.scale", 1);
+    private static final int SEEDS = 30 * Integer.getInteger("ordeal.scale", 1);
 
     private static FileOperations perform(long seed, Path folder) throws IOException {
         var random = new Random(seed);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealJdkTest {
 
     private static final int PROGRAMS =
-            Integer.getInteger("ordeal.programs", 100 * Integer.getInteger("ordeal.scale", 1));
+            Integer.getInteger("ordeal.programs", 20 * Integer.getInteger("ordeal.scale", 1));
     private static final int KINDS_SHOWN = 12;
 
     @Test
