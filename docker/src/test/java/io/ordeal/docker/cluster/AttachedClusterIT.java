@@ -42,10 +42,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What faults do to containers whose image has no shell, which others make. */
 @NeedsEngine
+@Tag("control")
 class AttachedClusterIT {
 
     /** Answer of a server that cannot sync. */

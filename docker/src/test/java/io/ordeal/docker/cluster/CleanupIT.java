@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No run leaves containers: neither one that ends well, nor one that does not start, nor one that was killed. */
 @NeedsEngine
+@Tag("control")
 class CleanupIT {
 
     @TempDir

@@ -7,6 +7,7 @@ import io.ordeal.docker.image.ImageBuild;
 import io.ordeal.docker.system.Image;
 import java.nio.file.Path;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * only when they or init have changed.
  */
 @NeedsEngine
+@Tag("control")
 class ClockCheckIT {
 
     @Test

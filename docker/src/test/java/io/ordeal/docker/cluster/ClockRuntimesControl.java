@@ -1,9 +1,11 @@
 package io.ordeal.docker.cluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Does what {@link ClockCheckIT} does, for programs whose compilers take long to install. */
 @NeedsEngine
+@Tag("nightly")
 class ClockRuntimesControl {
 
     @Test

@@ -30,11 +30,13 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each fault does to a cluster of real etcd, seen from outside. */
 @NeedsEngine
+@Tag("nightly")
 class EtcdClusterControl {
 
     private static final Duration LONG = Duration.ofSeconds(30);

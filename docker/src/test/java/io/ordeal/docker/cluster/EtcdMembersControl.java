@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Membership changes of real etcd. */
 @NeedsEngine
+@Tag("nightly")
 class EtcdMembersControl {
 
     private static final Duration LONG = Duration.ofSeconds(60);

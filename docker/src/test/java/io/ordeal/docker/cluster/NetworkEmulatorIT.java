@@ -27,10 +27,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends a hundred packets from one pod to another, and counts those that arrive. */
 @NeedsEngine
+@Tag("control")
 class NetworkEmulatorIT {
 
     private static final int PACKETS = 100;

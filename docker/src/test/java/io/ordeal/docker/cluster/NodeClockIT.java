@@ -33,12 +33,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Skews the clocks of a Java program in a container, which reports what it sees. */
 @NeedsEngine
+@Tag("control")
 class NodeClockIT {
 
     private static final Duration HOUR = Duration.ofHours(1);

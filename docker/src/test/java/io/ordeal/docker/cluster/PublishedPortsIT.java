@@ -11,11 +11,13 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine whose containers are not on loopback. */
 @NeedsEngine
+@Tag("control")
 class PublishedPortsIT {
 
     @TempDir

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the disk faults of {@code init.c} with a static C program, in a container with 128 MB of memory. */
 @NeedsEngine
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("control")
 class TracedDiskIT {
 
     private static final int SCALE = Integer.getInteger("ordeal.scale", 1);
