@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,6 +249,7 @@ class CheckFilesTest {
     }
 
     @Test
+    @Tag("control")
     void smallHeapGivesUnknownInsteadOfAnError() throws Exception {
         for (RegisterHistories plan : List.of(
                 RegisterHistories.unique(5, 150_000, 10, 0.05), RegisterHistories.few(5, 300_000, 10, 0.001, 5))) {

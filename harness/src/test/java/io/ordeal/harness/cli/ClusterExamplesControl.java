@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The clusters of {@code docs/compose.md} get the verdicts that the page shows. The runs stay in {@code target/controls}. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("nightly")
 class ClusterExamplesControl {
 
     private static final int SCALE = Integer.getInteger("ordeal.scale", 1);

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -68,10 +70,22 @@ class CorrectStoresControl {
     }
 
     @TestFactory
+    Stream<DynamicTest> someWorkloadsOfEachStoreAreValidWithKills() {
+        return tests(STORES.stream()
+                .map(store -> runs(store)
+                        .filter(ControlRun::kills)
+                        .max(Comparator.comparingInt(run -> run.parts().size()))
+                        .orElseThrow()));
+    }
+
+    @TestFactory
+    @Tag("nightly")
     Stream<DynamicTest> everyWorkloadIsValid() {
-        return STORES.stream()
-                .flatMap(CorrectStoresControl::runs)
-                .filter(run -> ONLY.matcher(run.name()).find())
+        return tests(STORES.stream().flatMap(CorrectStoresControl::runs));
+    }
+
+    private static Stream<DynamicTest> tests(Stream<ControlRun> runs) {
+        return runs.filter(run -> ONLY.matcher(run.name()).find())
                 .map(run -> DynamicTest.dynamicTest(run.name(), run::perform));
     }
 

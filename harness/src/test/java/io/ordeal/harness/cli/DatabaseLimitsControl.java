@@ -7,6 +7,7 @@ import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real database is not blamed for what it never promised. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("nightly")
 class DatabaseLimitsControl {
 
     /** Some values are written, and then their operation ends with an error. MyISAM keeps them. */

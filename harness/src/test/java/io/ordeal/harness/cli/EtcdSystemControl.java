@@ -6,6 +6,7 @@ import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs of etcd in containers, and what can be tried there. */
@@ -19,6 +20,7 @@ class EtcdSystemControl extends ContainerRuns {
     }
 
     @Test
+    @Tag("nightly")
     void etcdSurvivesPowerFailuresAndFailingDisksAndWrongClocks() {
         String schedule =
                 "2s disk n1 full; 3s repair-disks; 3s clock n2 jump +1h; 5s kill all; 5.5s start; 7s reset-clocks";
@@ -36,6 +38,7 @@ class EtcdSystemControl extends ContainerRuns {
 
     /** Not {@code ttl} and {@code watch}: this etcd revokes leases that were renewed, and its watches miss deletions. */
     @Test
+    @Tag("nightly")
     void workloadsUseTheApiV3() {
         String workloads = "register,txn,queue,lock";
         // Each kind of operation has to succeed, so that most of the run has a leader.

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("control")
     void violationOutranksASignal() throws Exception {
         var ended = ordeal(
                 Optional.of("INVALID"),
@@ -68,6 +70,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("control")
     void signalDecidesTheExitCodeIfNothingWasFound() throws Exception {
         var ended = ordeal(
                 Optional.of("1,000,000 seeds"),
@@ -77,6 +80,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("control")
     void verdictSaysThatThereWereNoContainers() throws Exception {
         var ended = ordeal(Optional.empty(), "test --seed 7 --faults none --time-limit 2".split(" ", -1));
         assertThat(ended.code()).as("%s", ended).isZero();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void violationOfOneOfSeveralWorkloadsIsInView() {
         ReportPage page =
                 open(report(Verdict.INVALID, "--workload", "append,lock", "--reads", "local", "--faults", "kill"));
@@ -109,6 +111,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void operationHasTheFaultsThatWereInForce() {
         ReportPage page = open(report(Verdict.VALID, "--schedule", "0s ambush handover; 0s transfer one; 4s disarm"));
         page.focus("#timeline");
@@ -117,6 +120,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void nodeThatWasStartedAloneIsNoLongerKilled() {
         ReportPage page = open(report(Verdict.VALID, "--schedule", "0s kill n1,n2; 1s start n1; 4.9s start"));
         page.focus("#timeline");
@@ -143,6 +147,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void filterLeavesOperationsOfOneKey() {
         ReportPage page = open(valid);
         page.focus(".listed summary");
@@ -177,6 +182,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void transactionOfCycleIsFoundInTimeline() throws IOException {
         Path history = Files.writeString(folder.resolve("skew.edn"), """
             {:process 0, :type :invoke, :f :txn, :value [[:r "x" nil] [:append "y" 1]]}
@@ -197,6 +203,7 @@ class ReportIT {
     }
 
     @Test
+    @Tag("control")
     void millionOperationsCanBeExplored() throws IOException {
         History history = History.of(
                 RegisterHistories.unique(1, 1_000_000, 10, 0.001).events().toList());

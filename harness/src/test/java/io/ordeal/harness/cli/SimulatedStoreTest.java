@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.h2.Driver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class SimulatedStoreTest {
     }
 
     @Test
+    @Tag("control")
     void failureThatDoesNotRepeatSaysSo() throws IOException {
         CommandResult ended = test(
                 careless().replace(CarelessStore.class.getName(), Erratic.class.getName()),
@@ -93,6 +95,7 @@ class SimulatedStoreTest {
 
     /** Its manual says that a serializable transaction of H2 sees a snapshot. */
     @Test
+    @Tag("control")
     void databaseShowsWriteSkew() throws IOException {
         String jar = Path.of(Driver.class
                         .getProtectionDomain()

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs of our own server in containers, with a safeguard switched off. The faults that show this are repeated, in case the
  * machine is too slow for the first ones; usually these end the run. {@link DockerTestIT} has the safeguards on.
  */
+@Tag("nightly")
 class UnsafeServerControl extends ContainerRuns {
 
     @Test

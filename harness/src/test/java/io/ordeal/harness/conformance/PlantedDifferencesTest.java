@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the differential test itself: responses of one of two equal servers are changed, which must be found and
  * reduced to a few requests.
  */
+@Tag("control")
 class PlantedDifferencesTest {
 
     private static final int RANDOM_SEQUENCES = 60;

@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.ordeal.harness.conventions.ArchitectureRules.NamedRule;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("control")
 class ArchitectureTest {
 
     private static final ImportOption MAIN_CLASSES = ImportOption.Predefined.DO_NOT_INCLUDE_TESTS;

@@ -15,7 +15,7 @@ class WatchWorkloadTest {
     /** Every watch ends so, until the watchers have read the index anew; then they go on. */
     @Test
     void watcherBeginsAnewAfterItsHistoryIsCleared() {
-        Finding found = AlteredCluster.finding("watch", new Alteration() {
+        Finding found = AlteredCluster.findingWithoutBug("watch", new Alteration() {
             private int watches;
 
             @Override

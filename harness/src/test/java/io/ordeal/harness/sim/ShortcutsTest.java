@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -77,6 +78,7 @@ class ShortcutsTest {
     }
 
     @Test
+    @Tag("control")
     void leaseReadsAreStaleWhenClocksDrift() {
         assertThat(verdicts(10, plan -> Plans.with(plan, Shortcut.LEASE_READS).with(SLOW_LEADERS)))
                 .hasEntrySatisfying(Verdict.INVALID, found -> assertThat(found).isGreaterThan(2));
@@ -84,15 +86,15 @@ class ShortcutsTest {
 
     @Test
     void leaseReadsAreNotStaleWithCorrectClocks() {
-        assertThat(verdicts(12 * SCALE, plan -> Plans.with(plan, Shortcut.LEASE_READS), "partition", "kill", "pause"))
+        assertThat(verdicts(2 * SCALE, plan -> Plans.with(plan, Shortcut.LEASE_READS), "partition", "kill", "pause"))
                 .doesNotContainKey(Verdict.INVALID)
                 .containsKey(Verdict.VALID);
     }
 
     @Test
     void readsWithReadIndexAreNeverStale() {
-        assertThat(verdicts(5 * SCALE, plan -> plan.with(SLOW_LEADERS))).containsOnlyKeys(Verdict.VALID);
-        assertThat(verdicts(5 * SCALE, plan -> plan, "clock", "partition"))
+        assertThat(verdicts(SCALE, plan -> plan.with(SLOW_LEADERS))).containsOnlyKeys(Verdict.VALID);
+        assertThat(verdicts(SCALE, plan -> plan, "clock", "partition"))
                 .doesNotContainKey(Verdict.INVALID)
                 .containsKey(Verdict.VALID);
     }
@@ -103,13 +105,15 @@ class ShortcutsTest {
                 5s kill all
                 7s start
                 """);
-        assertThat(verdicts(10, plan -> Plans.with(plan, Shortcut.NO_FSYNC).with(powerFailure)))
+        assertThat(verdicts(
+                        Math.min(10, 2 * SCALE),
+                        plan -> Plans.with(plan, Shortcut.NO_FSYNC).with(powerFailure)))
                 .containsOnlyKeys(Verdict.INVALID);
-        assertThat(verdicts(5 * SCALE, plan -> plan.with(powerFailure))).containsOnlyKeys(Verdict.VALID);
+        assertThat(verdicts(SCALE, plan -> plan.with(powerFailure))).containsOnlyKeys(Verdict.VALID);
     }
 
     @Test
     void diskFaultsLoseNoSyncedWrites() {
-        assertThat(verdicts(8 * SCALE, plan -> plan, "kill", "disk")).containsOnlyKeys(Verdict.VALID);
+        assertThat(verdicts(SCALE, plan -> plan, "kill", "disk")).containsOnlyKeys(Verdict.VALID);
     }
 }

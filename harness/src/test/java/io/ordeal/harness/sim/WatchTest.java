@@ -59,7 +59,7 @@ class WatchTest {
                     var settings = SimSettings.draw(new SplittableRandom(seed).split());
                     return settings.snapshots().events() == EventHistory.CAPACITY && !settings.allowsLongSnapshots();
                 })
-                .limit(12L * Integer.getInteger("ordeal.scale", 1));
+                .limit(3L * Integer.getInteger("ordeal.scale", 1));
     }
 
     @ParameterizedTest

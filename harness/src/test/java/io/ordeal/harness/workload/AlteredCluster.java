@@ -39,11 +39,20 @@ public record AlteredCluster(HttpCluster inner, Alteration alteration) implement
         }
     }
 
+    /** Returns what the only checker of a workload finds where nothing is wrong, with one seed for each step of the scale. */
+    public static Finding findingWithoutBug(String workload, Alteration alteration) {
+        return finding(workload, alteration, Integer.getInteger("ordeal.scale", 1));
+    }
+
     /** Runs a workload for some seconds without faults, until a seed shows the bug, and returns what its only checker finds. */
     public static Finding finding(String workload, Alteration alteration) {
+        return finding(workload, alteration, SEEDS);
+    }
+
+    private static Finding finding(String workload, Alteration alteration, int seeds) {
         TestPlan.Builder builder = TestPlan.builder().workload(workload).faults("none");
         Finding finding = finding(builder.seed(1), alteration);
-        for (int seed = 2; seed <= SEEDS && !(finding instanceof Finding.Invalid); seed++) {
+        for (int seed = 2; seed <= seeds && !(finding instanceof Finding.Invalid); seed++) {
             finding = finding(builder.seed(seed), alteration);
         }
         return finding;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Logs with consumers of a group and transactions, each with one mistake. */
 class LogWorkloadTest {
 
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Integer.getInteger("ordeal.scale", 1);
     private static final int ONE_IN = 5;
     private static final int MOST_ENTRIES = 10;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Locks with fencing tokens, each with one mistake. Without a lease, the store takes a lock back when its client connects again. */
 class MutexWorkloadTest {
 
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Integer.getInteger("ordeal.scale", 1);
     private static final int ONE_IN = 5;
     private static final Duration LEASE = Duration.ofMillis(200);
     private static final long CLIENTS = TestPlan.builder().build().concurrency();

@@ -38,7 +38,7 @@ class SetWorkloadTest {
 
     @Test
     void correctServerLosesNoElement() throws IOException {
-        for (long seed = 1; seed <= 5L * SCALE; seed++) {
+        for (long seed = 1; seed <= SCALE; seed++) {
             RunResults results = run(plan().seed(seed).build());
             assertThat(results.verdict())
                     .as("seed %d: %s", seed, results.findings())

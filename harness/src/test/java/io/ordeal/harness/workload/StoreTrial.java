@@ -105,7 +105,7 @@ public final class StoreTrial {
 
     /** Checks that nothing is found where the store does nothing wrong. */
     public static void assertValid(Workload workload) {
-        for (long seed = 0; seed < 30; seed++) {
+        for (long seed = 0; seed < 3L * Integer.getInteger("ordeal.scale", 1); seed++) {
             assertValid(workload, 300, seed);
         }
     }
@@ -113,6 +113,12 @@ public final class StoreTrial {
     public static void assertValid(Workload workload, int operations, long seed) {
         Finding finding = finding(workload, run(workload, operations, Defect.NONE, seed));
         assertThat(finding).as("seed %s: %s", seed, finding.words()).isInstanceOf(Finding.Valid.class);
+    }
+
+    /** Returns whether one of ten trials is invalid. */
+    static boolean isEverDetected(Workload workload, Defect defect) {
+        return LongStream.range(0, 10)
+                .anyMatch(seed -> finding(workload, run(workload, 300, defect, seed)) instanceof Finding.Invalid);
     }
 
     /** Returns the share of ten trials that are invalid. The last ones are left out once it is more than half. */

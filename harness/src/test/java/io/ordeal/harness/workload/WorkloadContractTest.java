@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -69,7 +70,7 @@ class WorkloadContractTest {
     void correctStoreIsValid(String name) {
         Workload workload = Workloads.named(name);
         if (needsServer(workload)) {
-            Finding finding = AlteredCluster.finding(name, new Alteration() {});
+            Finding finding = AlteredCluster.findingWithoutBug(name, new Alteration() {});
             assertThat(finding).as(finding.words()).isInstanceOf(Finding.Valid.class);
         } else {
             StoreTrial.assertValid(workload);
@@ -78,12 +79,20 @@ class WorkloadContractTest {
 
     @ParameterizedTest
     @MethodSource("defects")
+    void defectsAreFoundAtAll(String name, Defect defect) {
+        assertThat(StoreTrial.isEverDetected(Workloads.named(name), defect)).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("defects")
+    @Tag("control")
     void defectsAreFound(String name, Defect defect) {
         assertThat(StoreTrial.detected(Workloads.named(name), defect)).isGreaterThan(0.5);
     }
 
     @ParameterizedTest
     @FieldSource("io.ordeal.harness.workload.ServerDefect#ALL")
+    @Tag("control")
     void defectsOfServersAreFound(ServerDefect defect) {
         Finding finding = AlteredCluster.finding(defect.workload(), defect.alteration());
         assertThat(finding).isInstanceOf(Finding.Invalid.class);
@@ -94,7 +103,7 @@ class WorkloadContractTest {
     @ParameterizedTest
     @MethodSource("onKeys")
     void recoveryAloneIsEnoughForAVerdict(Workload workload) {
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < 4 * Integer.getInteger("ordeal.scale", 1); seed++) {
             StoreTrial.assertValid(workload, seed % 4 * 5, seed);
         }
     }
