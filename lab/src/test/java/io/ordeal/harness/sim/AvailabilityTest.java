@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import net.bytebuddy.asm.Advice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a majority which could serve clients and does not is reported, and never one of the correct server. */
 @SuppressWarnings("UnusedVariable") // What advice assigns to its parameters, the instrumented method returns.
+@Tag("control")
 class AvailabilityTest {
 
     private static final String LEADER_DEAF = "1s partition leader-deaf; 6s heal";

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that wrong clocks are no excuse for keys that expire early long after them, whatever else was never healed. */
+@Tag("control")
 class EarlyExpiryTest {
 
     private static final String SCHEDULE = """

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see of the bugs from reports, and do not see without them. */
+@Tag("control")
 class ReportedBugsTest {
 
     private static final NodeName N1 = new NodeName("n1");

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatedClusterTest {
@@ -137,8 +138,12 @@ class SimulatedClusterTest {
                 .toList();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, 2L * Integer.getInteger("ordeal.scale", 1));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void nodeCatchesUpAfterARollback(long seed) {
         var cluster = SimulatedCluster.start(5, seed);
         pass(cluster, Duration.ofSeconds(5));

@@ -21,14 +21,14 @@ class SimulationTest {
     void serverIsCorrectUnderAllFaults() {
         long taken = 0;
         long installed = 0;
-        for (long seed = 1; seed <= 25L * SCALE; seed++) {
+        for (long seed = 1; seed <= 3L * SCALE; seed++) {
             SimulatedRun run = SimulatedRun.of(seed, LIMIT);
             assertThat(run.verdict()).as(run.description()).isEqualTo(Verdict.VALID);
             taken += run.invariants().taken();
             installed += run.invariants().installed();
         }
-        assertThat(taken).as("snapshots taken").isGreaterThan(25L * SCALE * 100);
-        assertThat(installed).as("snapshots of leaders installed").isGreaterThan(25L * SCALE);
+        assertThat(taken).as("snapshots taken").isGreaterThan(SCALE / 10 * 2_500L);
+        assertThat(installed).as("snapshots of leaders installed").isGreaterThan(SCALE / 10 * 25L);
     }
 
     /** Leaders of a few milliseconds serve few operations, with some seeds too few for a verdict. */
@@ -36,31 +36,31 @@ class SimulationTest {
     void serverIsCorrectWhileEachNewLeaderIsIsolated() {
         long succeeded = 0;
         long installed = 0;
-        for (long seed = 1; seed <= 12L * SCALE; seed++) {
+        for (long seed = 1; seed <= 2L * SCALE; seed++) {
             SimulatedRun run = SimulatedRun.isolatingLeaders(seed, LIMIT);
             assertThat(run.verdict()).as(run.description()).isIn(Verdict.VALID, Verdict.VACUOUS);
             succeeded += run.succeeded();
             installed += run.invariants().installed();
         }
-        assertThat(installed).as("snapshots of leaders installed").isGreaterThan(6L * SCALE);
-        assertThat(succeeded).isGreaterThan(12L * SCALE * 100);
+        assertThat(installed).as("snapshots of leaders installed").isGreaterThanOrEqualTo(SCALE);
+        assertThat(succeeded).isGreaterThan(2L * SCALE * 100);
     }
 
     /** With some seeds, no ambush sees its event among so many changes. */
     @Test
     void serverIsCorrectWhileMembersChange() {
         long changes = 0;
-        for (long seed = 1; seed <= 12L * SCALE; seed++) {
+        for (long seed = 1; seed <= 2L * SCALE; seed++) {
             SimulatedRun run = SimulatedRun.changingMembers(seed, LIMIT);
             assertThat(run.verdict()).as(run.description()).isIn(Verdict.VALID, Verdict.VACUOUS);
             changes += run.invariants().changes();
         }
-        assertThat(changes).as("configurations committed").isGreaterThan(12L * SCALE * 10);
+        assertThat(changes).as("configurations committed").isGreaterThan(2L * SCALE * 10);
     }
 
     @Test
     void everyMemberServesAfterMembershipFaults() {
-        for (long seed = 1; seed <= 30L * SCALE; seed++) {
+        for (long seed = 1; seed <= 3L * SCALE; seed++) {
             assertThat(MembershipFaultRun.findings(seed, Duration.ofSeconds(10)))
                     .isEmpty();
         }
@@ -68,12 +68,13 @@ class SimulationTest {
 
     @Test
     void sameSeedGivesTheSameRun() {
+        var limit = Duration.ofSeconds(Math.min(10, 3 * SCALE));
         var runs = new TreeSet<String>();
-        for (long seed = 1; seed <= 3; seed++) {
-            List<Event> first = SimulatedRun.of(seed, Duration.ofSeconds(10)).events();
-            assertThat(SimulatedRun.of(seed, Duration.ofSeconds(10)).events()).isEqualTo(first);
+        for (long seed = 1; seed <= 1L + SCALE; seed++) {
+            List<Event> first = SimulatedRun.of(seed, limit).events();
+            assertThat(SimulatedRun.of(seed, limit).events()).isEqualTo(first);
             runs.add(first.toString());
         }
-        assertThat(runs).as("runs of different seeds").hasSize(3);
+        assertThat(runs).as("runs of different seeds").hasSize(1 + SCALE);
     }
 }

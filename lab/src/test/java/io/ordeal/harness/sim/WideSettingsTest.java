@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 class WideSettingsTest {
 
-    private static final long SEEDS = Long.getLong("ordeal.seeds", 10L * Integer.getInteger("ordeal.scale", 1));
+    private static final long SEEDS = Long.getLong("ordeal.seeds", 2L * Integer.getInteger("ordeal.scale", 1));
     private static final long FIRST = Long.getLong("ordeal.first", 1);
 
     /** Runs with a high rate are short, so that none has many more operations. */

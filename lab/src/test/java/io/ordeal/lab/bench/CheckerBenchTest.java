@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -150,6 +151,7 @@ class CheckerBenchTest {
 
     @ParameterizedTest
     @EnumSource(DataType.class)
+    @Tag("control")
     void checksTransactions(DataType type) {
         for (HistoryKind kind : HistoryKind.OF_TRANSACTIONS) {
             Measurement it = measured(new Row(new Task.Transactions(type), Rows.UNIQUE, 10, 5_000, 0, kind));

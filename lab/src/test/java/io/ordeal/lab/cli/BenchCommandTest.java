@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class BenchCommandTest {
     }
 
     @Test
+    @Tag("control")
     void quickRowsAreFollowedByTheGoals(@TempDir Path folder) throws IOException {
         Path json = folder.resolve("bench.jsonl");
         var ended = ordeal(

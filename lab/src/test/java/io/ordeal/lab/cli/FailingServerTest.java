@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class FailingServerTest {
     }
 
     @Test
+    @Tag("control")
     void endlessLoopIsInvalidAndTheSeriesGoesOn() {
         assertThat(testWith(LEADER, "handleProposals", LoopsForEver.class, "--faults=none", "--runs=2")
                         .out())
@@ -81,6 +83,7 @@ class FailingServerTest {
     }
 
     @Test
+    @Tag("control")
     void loopThatKeepsWhatItAllocatesEndsBeforeTheHeapIsFull() {
         assertThat(testWith(LEADER, "handleProposals", FillsTheHeap.class, "--faults=none")
                         .out())
@@ -99,6 +102,7 @@ class FailingServerTest {
     }
 
     @Test
+    @Tag("control")
     void nodeThatLetsNoTimePassIsInvalid() {
         assertThat(testWith("node.Timers", "nanos", TimersNeverWait.class, "--faults=none")
                         .out())

@@ -4,6 +4,7 @@ import static io.ordeal.lab.cli.CommandResult.ordeal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.cli.console.CommandException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScoreboardCommandTest {
@@ -16,6 +17,7 @@ class ScoreboardCommandTest {
     }
 
     @Test
+    @Tag("control")
     void bugIsFoundInTheWholeServer() {
         var ended = ordeal(
                 "scoreboard --whole-server --no-control --workload register --faults partition --time-limit 4s --seeds 6 follower-reads-alone"
