@@ -28,8 +28,8 @@ class ContainerRolesControl {
                         role("store1", 1, (_, _) -> node().withLabel("io.ordeal.data", "/data")))
                 .serving("api")) {
             Run run = store.registers(node -> "http://%s:%s/keys/".formatted(node.getHost(), node.getMappedPort(8080)))
-                    .read((keys, key) -> ComposeControl.send("GET", keys + key))
-                    .write((keys, key, value) -> ComposeControl.send("PUT", keys + key + "/" + value))
+                    .read((keys, key) -> ComposeIT.send("GET", keys + key))
+                    .write((keys, key, value) -> ComposeIT.send("PUT", keys + key + "/" + value))
                     .clients(2)
                     .rate(30)
                     .powerFailures()

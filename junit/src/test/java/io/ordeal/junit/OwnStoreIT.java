@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -47,6 +48,7 @@ class OwnStoreIT {
     }
 
     @Test
+    @Tag("control")
     void storeWithoutTheFlawPasses() {
         makeImage(false);
         assertThat(failures()).isEmpty();

@@ -9,12 +9,14 @@ import io.ordeal.junit.Sets;
 import io.ordeal.junit.disks.Way.Flaw;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** No correct small store is accused under an ambush at its crash points: with one fixed seed, or as many as {@code ordeal.seeds} says. */
 @ExtendWith(SimulatedStoresControl.FixedSeed.class)
+@Tag("nightly")
 class CrashPointsOfCorrectStoresControl {
 
     @RegisterExtension

@@ -15,7 +15,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /**
  * The small stores get the same verdicts as a static C program and as a Go program, on Debian and in an image that has nothing else.
- * Each language runs on one of these, or on both with an {@code ordeal.scale} above 1.
+ * Only C on Debian runs unless {@code ordeal.scale} is above 1.
  */
 @Execution(CONCURRENT)
 class NativeStoresControl {
@@ -27,8 +27,9 @@ class NativeStoresControl {
 
     @TestFactory
     Stream<DynamicTest> everyStoreGetsItsVerdict() {
-        Stream<Image> usual = Stream.of(new Image("go", "scratch"), new Image("c", "debian"));
-        Stream<Image> others = Stream.of(new Image("go", "debian"), new Image("c", "scratch"));
+        Stream<Image> usual = Stream.of(new Image("c", "debian"));
+        Stream<Image> others =
+                Stream.of(new Image("go", "scratch"), new Image("go", "debian"), new Image("c", "scratch"));
         return (Integer.getInteger("ordeal.scale", 1) > 1 ? Stream.concat(usual, others) : usual)
                 .filter(image -> ONLY.matcher(image.name()).find())
                 .map(image -> DynamicTest.dynamicTest(image.name(), image::assertVerdicts));

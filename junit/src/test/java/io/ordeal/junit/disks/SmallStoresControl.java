@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -71,6 +72,7 @@ class SmallStoresControl {
     }
 
     @Test
+    @Tag("nightly")
     void fromJUnitInContainers() throws IOException {
         Place place = Place.of(NODE);
         place.assertAll(PERIOD);
@@ -79,6 +81,7 @@ class SmallStoresControl {
     }
 
     @Test
+    @Tag("nightly")
     void fromTheCommandLineInContainers() throws IOException {
         Place place = CommandLine.containers(IMAGE, RUNS);
         place.assertAll(PERIOD);

@@ -7,6 +7,7 @@ import io.ordeal.junit.Transactions;
 import io.ordeal.jvm.Program;
 import java.sql.Connection;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         fault = "none",
         anomaly = "write skew",
         valid = "locks in place of MVCC")
+@Tag("control")
 class HsqldbWriteSkewTest {
     static final String TABLE = "lists (name varchar(100) PRIMARY KEY, elements varchar(9999))";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Registers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
@@ -15,6 +16,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
  * {@code synchronous_commit=remote_apply} a write returns when the replica shows it: clients that read only there find it from then on. Before
  * that, the replica may show a write that the primary does not show yet.
  */
+@Tag("nightly")
 class PostgresIT {
     static final Network NETWORK = Network.newNetwork();
 

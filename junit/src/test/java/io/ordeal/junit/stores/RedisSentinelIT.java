@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.junit.Ordeal;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
@@ -13,6 +14,7 @@ import redis.clients.jedis.Jedis;
  * A master of Redis that is cut off goes on to acknowledge writes. Its documentation says that these are lost when it returns as a replica of
  * the master that Sentinel has chosen meanwhile.
  */
+@Tag("nightly")
 class RedisSentinelIT {
     @RegisterExtension
     static final Ordeal REDIS = Ordeal.nodes(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,6 +65,7 @@ class SimulatedLifecycleTest {
 
     /** Runs are named after the time of day, which is the same in all simulations. */
     @Test
+    @Tag("control")
     void eachSimulationHasAStoreOfItsOwn() {
         assertThat(Stream.of(1, 2)
                         .map(_ -> perform(Telling.class)
@@ -76,6 +78,7 @@ class SimulatedLifecycleTest {
     }
 
     @Test
+    @Tag("control")
     void failureSaysHowManyRunsItTookUnlessItsSeedWasNamed() {
         Properties before = (Properties) System.getProperties().clone();
         System.clearProperty("ordeal.seed");
@@ -89,6 +92,7 @@ class SimulatedLifecycleTest {
     }
 
     @Test
+    @Tag("control")
     void eachSeedGetsALineAndOneWorkerTakesThemAll() {
         Properties before = (Properties) System.getProperties().clone();
         PrintStream err = System.err;

@@ -13,6 +13,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.Socket;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ class SimulatedRacesTest {
 
     @ParameterizedTest
     @EnumSource(Way.class)
+    @Tag("control")
     void onlyCountersWithARaceAreInvalid(Way way) {
         Run run = STORE.counters(node -> new Connection(node.getHost(), way))
                 .add((client, key, amount) -> client.send(key, amount))

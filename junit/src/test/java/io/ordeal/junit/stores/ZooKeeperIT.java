@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ordeal.junit.Ordeal;
 import io.ordeal.junit.Registers;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
@@ -13,6 +14,7 @@ import org.testcontainers.containers.GenericContainer;
  * Each server of ZooKeeper answers reads alone, and its documentation says that they may be stale. A sync before the read helps, unless the
  * server still believes that it leads: then only a write before the read does. Delays bring about no new leader.
  */
+@Tag("nightly")
 class ZooKeeperIT {
     private static final String DELAYS = "1s impair all delay 40ms jitter 40ms; 9s calm";
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Several runs use the services of one Compose project. */
-class ComposeControl {
+class ComposeIT {
 
     @RegisterExtension
     static final Ordeal STORE = Ordeal.compose(Path.of("src/test/resources/verdicts/compose.yaml"))
