@@ -59,13 +59,10 @@ class DeclaredApiTest {
     @Test
     void examplesOfTheManualUseOnlyDeclaredTypes() throws IOException {
         var used = new TreeSet<String>();
-        try (Stream<Path> pages = Files.list(Path.of("../docs"))) {
-            for (Path page :
-                    pages.filter(file -> file.toString().endsWith(".md")).toList()) {
-                matches(JAVA_EXAMPLE, Files.readString(page))
-                        .flatMap(example -> matches(IN_CODE, example))
-                        .forEach(used::add);
-            }
+        for (Path page : ManualPages.all()) {
+            matches(JAVA_EXAMPLE, Files.readString(page))
+                    .flatMap(example -> matches(IN_CODE, example))
+                    .forEach(used::add);
         }
         assertThat(used).contains("junit.Ordeal").isSubsetOf(DeclaredApi.read().whole());
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -104,11 +103,9 @@ class ManualTest {
 
     /** {@code StoresPageTest} compares the excerpts on one page with the classes that it names. */
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
-            return docs.filter(file -> file.toString().endsWith(".md") && !file.endsWith("stores.md"))
-                    .sorted()
-                    .toList();
-        }
+        return ManualPages.all().stream()
+                .filter(page -> !page.equals(Path.of("../docs/stores.md")))
+                .toList();
     }
 
     /** {@link OwnStoreIT} runs the test of the first page. */

@@ -23,33 +23,44 @@ class ManualTest {
 
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
 
+    private static final Pattern PAGE_IN_CODE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+
     private static final int MAX_WORDS = 2_800;
     /** Pages that a command writes. They grow with their results. */
-    private static final List<String> GENERATED = List.of("scoreboard.md", "found-again.md");
+    private static final List<String> GENERATED = List.of("docs/scoreboard.md", "docs/found-again.md");
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
-            return Stream.concat(
-                            Stream.of(ROOT.resolve("README.md")),
-                            docs.filter(file -> file.toString().endsWith(".md")).sorted())
+    /** Returns the paths of all pages, from the root of the project. */
+    private static List<String> pages() throws IOException {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            List<String> pages = Stream.concat(
+                            Stream.of("README.md"),
+                            docs.map(file -> ROOT.relativize(file).toString()).sorted())
+                    .filter(page -> page.endsWith(".md"))
                     .toList();
+            assertThat(pages).hasSizeGreaterThanOrEqualTo(40);
+            return pages;
         }
+    }
+
+    private static String read(String page) throws IOException {
+        return Files.readString(ROOT.resolve(page));
     }
 
     @Test
     void linksLeadToPagesAndHeadings() throws IOException {
         var broken = new ArrayList<String>();
-        for (Path page : pages()) {
-            for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
+        for (String name : pages()) {
+            Path page = ROOT.resolve(name);
+            for (var link : LINK.matcher(read(name)).results().toList()) {
                 String[] target = link.group(1).split("#", 2);
                 Path file = target[0].isEmpty() ? page : page.resolveSibling(target[0]);
                 boolean found = target[0].startsWith("https://")
                         || (Files.exists(file)
                                 && (target.length == 1 || headings(file).contains(target[1])));
                 if (!found) {
-                    broken.add(page.getFileName() + ": " + link.group(1));
+                    broken.add(name + ": " + link.group(1));
                 }
             }
         }
@@ -70,10 +81,8 @@ class ManualTest {
     @Test
     void namedTypesAndMethodsExist() throws IOException {
         var missing = new ArrayList<String>();
-        for (String page : List.of("architecture.md", "extending.md", "contributing.md")) {
-            for (var code : CODE.matcher(Files.readString(ROOT.resolve("docs").resolve(page)))
-                    .results()
-                    .toList()) {
+        for (String page : List.of("docs/architecture.md", "docs/extending.md", "docs/contributing.md")) {
+            for (var code : CODE.matcher(read(page)).results().toList()) {
                 var name = TYPE.matcher(code.group(1));
                 if (name.matches() && !exists(name.group(1), name.group(2))) {
                     missing.add(page + ": " + code.group(1));
@@ -93,12 +102,22 @@ class ManualTest {
     }
 
     @Test
+    void pagesThatMainCodeNamesExist() throws IOException {
+        var named = new TreeSet<String>();
+        for (Path file : SourceFiles.all()) {
+            if (file.toString().contains("/src/main/")) {
+                PAGE_IN_CODE.matcher(Files.readString(file)).results().forEach(page -> named.add(page.group()));
+            }
+        }
+        assertThat(named).isNotEmpty().isSubsetOf(pages());
+    }
+
+    @Test
     void everyPageIsInTheReadme() throws IOException {
-        String readme = Files.readString(ROOT.resolve("README.md"));
+        String readme = read("README.md");
         var missing = new TreeSet<String>();
-        for (Path page : pages()) {
-            String name = page.getFileName().toString();
-            if (!name.equals("README.md") && !readme.contains("(docs/" + name + ")")) {
+        for (String name : pages()) {
+            if (!name.equals("README.md") && !readme.contains("(" + name + ")")) {
                 missing.add(name);
             }
         }
@@ -109,9 +128,8 @@ class ManualTest {
     @Test
     void pagesAreShort() throws IOException {
         var tooLong = new ArrayList<String>();
-        for (Path page : pages()) {
-            String name = page.getFileName().toString();
-            int words = Files.readString(page).strip().split("\\s+", -1).length;
+        for (String name : pages()) {
+            int words = read(name).strip().split("\\s+", -1).length;
             if (words > MAX_WORDS && !GENERATED.contains(name)) {
                 tooLong.add(name + ": " + words + " words");
             }
@@ -124,8 +142,8 @@ class ManualTest {
     /** The module {@code junit} compiles and runs the test on that page. */
     @Test
     void readmeShowsTheFirstJunitTestAndItsFailure() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/own-store.md"));
-        assertThat(BLOCK.matcher(Files.readString(ROOT.resolve("README.md")))
+        String page = read("docs/own-store.md");
+        assertThat(BLOCK.matcher(read("README.md"))
                         .results()
                         .filter(block -> !List.of("console", "yaml").contains(block.group(1)))
                         .map(block -> block.group(2)))

@@ -102,10 +102,12 @@ class ManualCommandsControl {
     }
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
-            return Stream.concat(Stream.of(Path.of("../README.md")), docs.sorted())
+        try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
+            List<Path> pages = Stream.concat(Stream.of(Path.of("../README.md")), docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
+            assertThat(pages).hasSizeGreaterThanOrEqualTo(40);
+            return pages;
         }
     }
 
