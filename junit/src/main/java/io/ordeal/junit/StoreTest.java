@@ -102,7 +102,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
 
     /**
      * Lets kills be power failures that also undo the creation, rename or deletion of a file until its folder is synced, as POSIX allows.
-     * Without this, any sync makes them durable, as on ext4. Only simulated programs can have it.
+     * Without this, any sync makes them durable, as on ext4. It works in containers and in simulation.
      */
     public T strictNames() {
         plan.strictNames(true);

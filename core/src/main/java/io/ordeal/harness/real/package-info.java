@@ -1,5 +1,5 @@
 /**
- * Real time, for clusters in containers.
+ * Real time, for clusters in containers, and the clients that block, which simulations of Java programs use too.
  */
 @NullMarked
 package io.ordeal.harness.real;

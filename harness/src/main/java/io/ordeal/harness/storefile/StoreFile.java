@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /** The system that a store file describes, in containers or as simulated Java programs. */
 public record StoreFile(StoreDefinition definition) implements TestedSystem {
 
-    /** Resolves the plans that hold the text of a store file. No other code parses that text. */
+    /** Resolves the plans that hold the text of a store file. No other code makes a definition from that text. */
     public static final class Resolver implements Provider {
 
         @Override

@@ -191,9 +191,9 @@ final class ArchitectureRules {
     private static ArchRule storeFilesAreParsedOnce() {
         return noClasses()
                 .that()
-                .areNotAssignableTo(StoreFile.Resolver.class)
+                .doNotBelongToAnyOf(StoreFile.Resolver.class, StoreDefinition.class)
                 .should()
-                .callMethod(StoreDefinition.class, "parse", String.class);
+                .callMethodWhere(calls(StoreDefinition.class, "parse"));
     }
 
     private static GivenClassesConjunction deterministic() {

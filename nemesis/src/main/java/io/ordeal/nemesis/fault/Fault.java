@@ -62,7 +62,7 @@ public sealed interface Fault {
      */
     record Heal() implements Fault {}
 
-    /** Kills processes at once, as a power failure does: writes that were not synced may be lost. */
+    /** Kills processes at once. Writes that were not synced may be lost only if the plan makes kills power failures. */
     record Kill(Target target) implements OnNodes {}
 
     /** Sends {@code SIGTERM} to processes, and waits until they have ended. */
