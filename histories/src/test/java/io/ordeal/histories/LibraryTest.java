@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Contains the example of a test in {@code docs/library.md}, and runs it. */
+/** Contains the example of a test in {@code docs/checkers/library.md}, and runs it. */
 class LibraryTest {
 
-    private static final Path SHOWN = Path.of("../docs/library.md");
+    private static final Path SHOWN = Path.of("../docs/checkers/library.md");
     private static final Path HERE = Path.of("src/test/java/io/ordeal/histories/LibraryTest.java");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern IMPORTS = Pattern.compile("^import .*;$", Pattern.MULTILINE);

@@ -104,14 +104,14 @@ class ManualTest {
     /** {@code StoresPageTest} compares the excerpts on one page with the classes that it names. */
     private static List<Path> pages() throws IOException {
         return ManualPages.all().stream()
-                .filter(page -> !page.equals(Path.of("../docs/stores.md")))
+                .filter(page -> !page.equals(Path.of("../docs/start/real-stores.md")))
                 .toList();
     }
 
     /** {@link OwnStoreIT} runs the test of the first page. */
     @Test
     void exampleIsTheTestThatRuns() throws IOException {
-        var example = CODE.matcher(Files.readString(Path.of("../docs/own-store.md")))
+        var example = CODE.matcher(Files.readString(Path.of("../docs/start/junit.md")))
                 .results()
                 .filter(code -> code.group(2).contains("class ShopTest"))
                 .findFirst()
@@ -126,7 +126,7 @@ class ManualTest {
     void otherCodeIsThatOfATest() throws IOException {
         String test = withoutSpace(
                 Files.readString(Path.of("src/test/java/io/ordeal/junit/stores/PostgresTransactionsIT.java")));
-        List<String> examples = CODE.matcher(Files.readString(Path.of("../docs/junit-data.md")))
+        List<String> examples = CODE.matcher(Files.readString(Path.of("../docs/reference/data-types.md")))
                 .results()
                 .map(example -> withoutSpace(example.group(2)))
                 .filter(example -> example.contains("POSTGRES"))

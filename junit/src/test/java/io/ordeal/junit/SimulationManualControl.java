@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("sets system properties")
 class SimulationManualControl {
 
-    private static final Path PAGE = Path.of("../docs/simulation.md");
+    private static final Path PAGE = Path.of("../docs/start/simulation.md");
     private static final String WITH_BUG = "3.9.3";
 
     private static String first(String regex, String text) {

@@ -153,7 +153,7 @@ public final class ProgramNodes {
             case Fault.FailDisks(var _, DiskFault disk)
             when !(disk instanceof DiskFault.Lasting || disk instanceof DiskFault.FileDamage) ->
                 Optional.of("it is not known which files of this program hold its log; to damage files, name them"
-                        + " (see docs/damaged-files.md)");
+                        + " (see docs/faults/damaged-files.md)");
             case Fault.Impair(var _, Impairment impairment) -> refusal(impairment);
             case Fault.Partition _,
                     Fault.CrashPointAmbush _,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the errors after which an operation has certainly had no effect, and never will. After any other error its outcome is unknown. Each entry
- * needs a source, and the section "Certain failures" of {@code docs/outcomes.md} has the same list.
+ * needs a source, and the section "Certain failures" of {@code docs/reference/outcomes.md} has the same list.
  */
 public final class CertainFailures {
 

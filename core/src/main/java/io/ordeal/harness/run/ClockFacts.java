@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * What the faults of a run mean for the times that its nodes measure. Each entry of the nemesis says that, for checkers that know no
- * faults; docs/checkers.md lists the facts.
+ * faults; docs/checkers/README.md lists the facts.
  */
 final class ClockFacts {
 

@@ -101,7 +101,7 @@ class CertainFailuresTest {
 
     @Test
     void manualHasTheWholeList() throws IOException {
-        String section = Files.readString(Path.of("../docs/outcomes.md"))
+        String section = Files.readString(Path.of("../docs/reference/outcomes.md"))
                 .replaceFirst("(?s).*\n## Certain failures\n(.*?)\n## .*", "$1");
         List<String> entries = Stream.of(
                         CertainFailures.ETCD_V2_CODES,

@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
             "  ordeal test --cluster sim --faults all --seed 7",
             "  ordeal test --cluster docker --faults partition,kill --time-limit 5m",
             "",
-            "  A store of your own, described in a file (docs/store-file.md):",
+            "  A store of your own, described in a file (docs/start/store-file.md):",
             "    ordeal test --system store.yaml --faults partition,kill",
             "",
             "  A stale read, with and without stopping at the first violation:",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The clusters of {@code docs/compose.md} get the verdicts that the page shows. The runs stay in {@code target/controls}. */
+/** The clusters of {@code docs/start/compose.md} get the verdicts that the page shows. The runs stay in {@code target/controls}. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("nightly")
 class ClusterExamplesControl {

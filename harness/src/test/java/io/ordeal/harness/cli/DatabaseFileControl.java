@@ -50,7 +50,7 @@ class DatabaseFileControl extends ContainerRuns {
     }
 
     private Path describe(String more) throws IOException, URISyntaxException {
-        var example = EXAMPLE.matcher(Files.readString(Path.of("../docs/store-file-clients.md")));
+        var example = EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/clients.md")));
         assertThat(example.find()).isTrue();
         Files.createDirectories(folder);
         String dockerfile = Files.readString(Path.of("../junit/src/test/resources/postgresql/Dockerfile"));

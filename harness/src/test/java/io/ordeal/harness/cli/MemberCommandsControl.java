@@ -31,7 +31,7 @@ class MemberCommandsControl extends ContainerRuns {
 
     private static String example(String language) throws IOException {
         var example = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/members.md")));
+                .matcher(Files.readString(Path.of("../docs/faults/members.md")));
         assertThat(example.find()).isTrue();
         return example.group(1);
     }

@@ -34,7 +34,7 @@ class SampleStoreControl extends ContainerRuns {
     }
 
     private String describe() throws IOException {
-        var example = EXAMPLE.matcher(Files.readString(DOCS.resolve("store-file.md")));
+        var example = EXAMPLE.matcher(Files.readString(DOCS.resolve("start/store-file.md")));
         assertThat(example.find()).isTrue();
         Files.createDirectories(folder);
         String dockerfile = Files.readString(DOCS.resolve("shop/Dockerfile"));

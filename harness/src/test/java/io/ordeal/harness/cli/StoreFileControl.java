@@ -112,7 +112,7 @@ class StoreFileControl extends ContainerRuns {
 
     /** Returns the file that describes the store, beside the folder of its image. */
     private String describe() throws IOException {
-        var example = EXAMPLE.matcher(Files.readString(Path.of("../docs/store-file.md")));
+        var example = EXAMPLE.matcher(Files.readString(Path.of("../docs/start/store-file.md")));
         assertThat(example.find()).isTrue();
         Files.createDirectories(folder);
         makeImageFolder();

@@ -31,7 +31,7 @@ class TransactionsPageTest {
     @Test
     void checkPrintsWhatThePagesShow() throws IOException {
         int commands = 0;
-        for (var example : EXAMPLE.matcher(page("transactions.md") + page("anomalies.md"))
+        for (var example : EXAMPLE.matcher(page("checkers/transactions.md") + page("checkers/anomalies.md"))
                 .results()
                 .toList()) {
             for (var command : COMMAND.matcher(example.group(2)).results().toList()) {
@@ -49,7 +49,7 @@ class TransactionsPageTest {
 
     @Test
     void everyAnomalyIsInTheTable() throws IOException {
-        assertThat(page("anomalies.md").lines().toList()).satisfies(lines -> {
+        assertThat(page("checkers/anomalies.md").lines().toList()).satisfies(lines -> {
             for (Anomaly anomaly : Anomaly.values()) {
                 boolean isVariant = anomaly.label().matches(".*-(process|realtime)");
                 String models = ConsistencyModel.weakest(ConsistencyModel.ruledOutBy(List.of(anomaly))).stream()

@@ -81,7 +81,7 @@ class ManualTest {
     @Test
     void namedTypesAndMethodsExist() throws IOException {
         var missing = new ArrayList<String>();
-        for (String page : List.of("docs/architecture.md", "docs/extending.md", "docs/contributing.md")) {
+        for (String page : List.of("docs/internals/architecture.md", "docs/internals/extending.md", "docs/internals/tests.md")) {
             for (var code : CODE.matcher(read(page)).results().toList()) {
                 var name = TYPE.matcher(code.group(1));
                 if (name.matches() && !exists(name.group(1), name.group(2))) {
@@ -142,7 +142,7 @@ class ManualTest {
     /** The module {@code junit} compiles and runs the test on that page. */
     @Test
     void readmeShowsTheFirstJunitTestAndItsFailure() throws IOException {
-        String page = read("docs/own-store.md");
+        String page = read("docs/start/junit.md");
         assertThat(BLOCK.matcher(read("README.md"))
                         .results()
                         .filter(block -> !List.of("console", "yaml").contains(block.group(1)))

@@ -118,10 +118,10 @@ class StoreDefinitionTest {
     /** Blocks without a port are fields of a file. */
     @Test
     void examplesOfTheManualAreRight() throws IOException {
-        String manual = Files.readString(Path.of("../docs/store-file.md"))
-                + Files.readString(Path.of("../docs/store-file-reference.md"))
-                + Files.readString(Path.of("../docs/store-file-clusters.md"))
-                + Files.readString(Path.of("../docs/store-file-clients.md"));
+        String manual = Files.readString(Path.of("../docs/start/store-file.md"))
+                + Files.readString(Path.of("../docs/reference/store-file.md"))
+                + Files.readString(Path.of("../docs/reference/store-file-clusters.md"))
+                + Files.readString(Path.of("../docs/reference/clients.md"));
         List<String> examples = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
                 .matcher(manual)
                 .results()

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Says by how much the times that the nodes of a cluster measure may be wrong, according to the entries of the nemesis in its
- * history. Each of them has facts about clocks, which hold until the next one; docs/checkers.md lists them.
+ * history. Each of them has facts about clocks, which hold until the next one; docs/checkers/README.md lists them.
  *
  * <p>A store is assumed to measure times by monotonic clocks. So a jump of a wall clock changes nothing by itself. But a node that starts
  * can only begin with its wall clock, and is wrong by its error then. If it comes to lead, the others take over its time, and what

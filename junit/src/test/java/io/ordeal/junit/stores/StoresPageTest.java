@@ -22,7 +22,7 @@ class StoresPageTest {
             }
         }
         var examples = new ArrayList<String>();
-        CODE.matcher(Files.readString(Path.of("../docs/stores.md")))
+        CODE.matcher(Files.readString(Path.of("../docs/start/real-stores.md")))
                 .results()
                 .forEach(example -> examples.add(withoutSpace(example.group(1))));
         assertThat(examples)

@@ -43,7 +43,7 @@ final class TtlBugs {
             new SeededBug(
                     "clock-never-set",
                     "A node that was started with its clock behind does not learn the leader's time.",
-                    "docs/server.md: TTLs",
+                    "docs/server/README.md: TTLs",
                     "key that expires early, long after the last fault",
                     change("node.ExpiryClock", "isPast", NeverPast.class)),
             new SeededBug(
