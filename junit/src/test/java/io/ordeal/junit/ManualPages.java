@@ -16,8 +16,8 @@ final class ManualPages {
     /** Returns all pages but the README, whose example is an excerpt of another page. */
     static List<Path> all() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            List<Path> pages = docs.filter(file -> file.toString().endsWith(".md"))
-                    .sorted()
+            List<Path> pages = Stream.concat(Stream.of(Path.of("../CONTRIBUTING.md")), docs.sorted())
+                    .filter(file -> file.toString().endsWith(".md"))
                     .toList();
             assertThat(pages).hasSizeGreaterThanOrEqualTo(40);
             return pages;

@@ -35,7 +35,7 @@ class ManualTest {
     private static List<String> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             List<String> pages = Stream.concat(
-                            Stream.of("README.md"),
+                            Stream.of("README.md", "CONTRIBUTING.md"),
                             docs.map(file -> ROOT.relativize(file).toString()).sorted())
                     .filter(page -> page.endsWith(".md"))
                     .toList();
@@ -81,7 +81,7 @@ class ManualTest {
     @Test
     void namedTypesAndMethodsExist() throws IOException {
         var missing = new ArrayList<String>();
-        for (String page : List.of("docs/internals/architecture.md", "docs/internals/extending.md", "docs/internals/tests.md")) {
+        for (String page : List.of("docs/internals/architecture.md", "docs/internals/tests.md", "CONTRIBUTING.md")) {
             for (var code : CODE.matcher(read(page)).results().toList()) {
                 var name = TYPE.matcher(code.group(1));
                 if (name.matches() && !exists(name.group(1), name.group(2))) {

@@ -102,8 +102,9 @@ class ManualCommandsControl {
     }
 
     static List<Path> pages() throws IOException {
+        var others = Stream.of("../README.md", "../CONTRIBUTING.md");
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            List<Path> pages = Stream.concat(Stream.of(Path.of("../README.md")), docs.sorted())
+            List<Path> pages = Stream.concat(others.map(Path::of), docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
             assertThat(pages).hasSizeGreaterThanOrEqualTo(40);
