@@ -120,7 +120,8 @@ class StoreDefinitionTest {
     void examplesOfTheManualAreRight() throws IOException {
         String manual = Files.readString(Path.of("../docs/start/store-file.md"))
                 + Files.readString(Path.of("../docs/reference/store-file.md"))
-                + Files.readString(Path.of("../docs/reference/store-file-clusters.md"))
+                + Files.readString(Path.of("../docs/reference/data-types.md"))
+                + Files.readString(Path.of("../docs/reference/roles.md"))
                 + Files.readString(Path.of("../docs/reference/clients.md"));
         List<String> examples = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
                 .matcher(manual)
