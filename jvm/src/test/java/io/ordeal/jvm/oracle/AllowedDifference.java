@@ -14,7 +14,7 @@ record AllowedDifference(String simulated, String page, String sentence) {
 
     static final List<AllowedDifference> ALL = List.of(new AllowedDifference(
             "links of the file .* -> [2-9]",
-            "simulation/simulated-disk.md",
+            "simulation/network-and-disk.md",
             "The link count of a file includes deleted names that a power failure may bring back."));
 
     static boolean allows(String line) {
