@@ -25,6 +25,8 @@ class ManualTest {
 
     private static final Pattern PAGE_IN_CODE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
 
+    private static final String CONTENTS = "docs/README.md";
+
     private static final int MAX_WORDS = 2_800;
     /** Pages that a command writes. They grow with their results. */
     private static final List<String> GENERATED = List.of("docs/scoreboard.md", "docs/found-again.md");
@@ -113,23 +115,34 @@ class ManualTest {
     }
 
     @Test
-    void everyPageIsInTheReadme() throws IOException {
+    void everyPageIsInTheContents() throws IOException {
+        String contents = read(CONTENTS);
+        assertThat(pages())
+                .filteredOn(page -> page.startsWith("docs/") && !page.equals(CONTENTS))
+                .filteredOn(page -> !contents.contains("(" + page.substring("docs/".length()) + ")"))
+                .as("pages that %s lacks", CONTENTS)
+                .isEmpty();
+    }
+
+    @Test
+    void readmeIsShortAndBeginsWithTheCommands() throws IOException {
         String readme = read("README.md");
-        var missing = new TreeSet<String>();
-        for (String name : pages()) {
-            if (!name.equals("README.md") && !readme.contains("(" + name + ")")) {
-                missing.add(name);
-            }
-        }
-        assertThat(missing).isEmpty();
+        assertThat(words(readme)).isLessThanOrEqualTo(600);
+        assertThat(readme.lines().count()).isLessThanOrEqualTo(75);
+        assertThat(String.join("\n", readme.lines().limit(20).toList()))
+                .contains("Jepsen", "./ordeal test", ".ci/prepare && mvn verify");
     }
 
     /** Counts words as {@code wc -w} does. */
+    private static int words(String text) {
+        return text.strip().split("\\s+", -1).length;
+    }
+
     @Test
     void pagesAreShort() throws IOException {
         var tooLong = new ArrayList<String>();
         for (String name : pages()) {
-            int words = read(name).strip().split("\\s+", -1).length;
+            int words = words(read(name));
             if (words > MAX_WORDS && !GENERATED.contains(name)) {
                 tooLong.add(name + ": " + words + " words");
             }
