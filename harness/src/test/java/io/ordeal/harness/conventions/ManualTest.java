@@ -2,6 +2,7 @@ package io.ordeal.harness.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.harness.verdict.DamageFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,10 @@ class ManualTest {
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
 
     private static final Pattern PAGE_IN_CODE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+
+    /** The name of a finding, as a constant or where the finding is made. */
+    private static final Pattern FINDING =
+            Pattern.compile("(?:String (?:NAME|LEADER|ROLES) = |new Finding\\(\\s*)\"([a-z]+)\"");
 
     private static final String CONTENTS = "docs/README.md";
 
@@ -131,6 +136,21 @@ class ManualTest {
         assertThat(readme.lines().count()).isLessThanOrEqualTo(75);
         assertThat(String.join("\n", readme.lines().limit(20).toList()))
                 .contains("Jepsen", "./ordeal test", ".ci/prepare && mvn verify");
+    }
+
+    @Test
+    void everyFindingHasARow() throws IOException {
+        var names = new TreeSet<>(List.of(DamageFinding.NAME));
+        for (Path file : SourceFiles.all()) {
+            if (file.toString().contains("/main/java/io/ordeal/harness/verdict/")) {
+                FINDING.matcher(Files.readString(file)).results().forEach(name -> names.add(name.group(1)));
+            }
+        }
+        String page = read("docs/reference/verdicts.md");
+        String table = page.substring(page.indexOf("## Findings"), page.indexOf("## Other exit codes"));
+        assertThat(names)
+                .contains("activity", "elections", "leader", "recovery")
+                .allSatisfy(name -> assertThat(table).contains("\n| `" + name + "` |"));
     }
 
     /** Counts words as {@code wc -w} does. */
