@@ -322,7 +322,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
      * Returns the chosen packages without the faults that the cluster refuses; if none were chosen, all that it can have. Nothing connects a single node with others.
      *
      * <p>Faults of clocks belong to the default of several nodes. They find leases that are measured by a wall clock, which no other fault
-     * does, and accuse no correct store: 14 runs of 12 s with stores in Rust, Python, JavaScript and Ruby, with Redis and MariaDB stayed valid.
+     * does, and accuse no correct store.
      *
      * @throws InvalidPlanException if the cluster refuses all faults of a chosen package
      */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,10 @@ class ManualTest {
     /** The name of a finding, as a constant or where the finding is made. */
     private static final Pattern FINDING =
             Pattern.compile("(?:String (?:NAME|LEADER|ROLES) = |new Finding\\(\\s*)\"([a-z]+)\"");
+
+    /** A short or a whole hash, with a digit and a letter. */
+    private static final Pattern COMMIT =
+            Pattern.compile("\\b(?=[a-f]*\\d)(?=\\d*[a-f])(?:[0-9a-f]{7,12}|[0-9a-f]{40})\\b");
 
     private static final String CONTENTS = "docs/README.md";
 
@@ -136,6 +141,15 @@ class ManualTest {
         assertThat(readme.lines().count()).isLessThanOrEqualTo(75);
         assertThat(String.join("\n", readme.lines().limit(20).toList()))
                 .contains("Jepsen", "./ordeal test", ".ci/prepare && mvn verify");
+    }
+
+    @Test
+    void noPageNamesACommit() throws IOException {
+        for (String page : pages()) {
+            assertThat(COMMIT.matcher(read(page)).results().map(MatchResult::group))
+                    .as("commits in %s; describe the present", page)
+                    .isEmpty();
+        }
     }
 
     @Test
