@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What `mvn package` makes for use without the source tree: the launcher, the jars and the manual. -->
+<!-- What `mvn package` makes for use without the source tree: the launcher, the jars, the manual and the examples. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>archive</id>
@@ -27,6 +27,17 @@
     <fileSet>
       <directory>${project.basedir}/../docs</directory>
       <outputDirectory>docs</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <excludes>
+        <!-- These build Ordeal from its sources. -->
+        <exclude>simulated/**</exclude>
+        <exclude>zookeeper/all.xml</exclude>
+        <exclude>**/target/**</exclude>
+        <exclude>**/*.jar</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/lib</directory>

@@ -23,7 +23,7 @@ import picocli.CommandLine.ParseResult;
 /** The files for CI servers in the manual: their syntax, and the commands in them. */
 class CiFilesTest {
 
-    private static final Path FOLDER = Path.of("../docs/ci");
+    private static final Path FOLDER = Path.of("../examples/ci");
 
     static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {

@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.postgresql.Driver;
 
 /**
- * A store file of {@code docs/clusters}, which runs in a process of its own with the variables that the manual sets.
+ * A store file of {@code examples/clusters}, which runs in a process of its own with the variables that the manual sets.
  *
  * @param name of the folder in {@code target/controls} that keeps its runs
  * @param file such as {@code patroni/store.yaml}
  */
 record ClusterExample(String name, String file, Map<String, String> variables) {
 
-    private static final Path ORIGINALS = Path.of("..", "docs", "clusters");
+    private static final Path ORIGINALS = Path.of("..", "examples", "clusters");
 
     /** The same each time, since images are named after their folders. */
     private static final Path COPIES = Path.of("target", "controls", "clusters").toAbsolutePath();

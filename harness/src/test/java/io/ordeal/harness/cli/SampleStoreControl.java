@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests the sample store in {@code docs/shop} with the first store file of the manual. */
+/** Tests the sample store in {@code examples/shop} with the first store file of the manual. */
 class SampleStoreControl extends ContainerRuns {
 
     private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path PAGE = Path.of("../docs/start/store-file.md");
+    private static final Path SHOP = Path.of("../examples/shop");
 
     /** The same each time, since the image is named after it. */
     private final Path folder = Path.of("target", "sample-store").toAbsolutePath();
@@ -34,15 +35,15 @@ class SampleStoreControl extends ContainerRuns {
     }
 
     private String describe() throws IOException {
-        var example = EXAMPLE.matcher(Files.readString(DOCS.resolve("start/store-file.md")));
+        var example = EXAMPLE.matcher(Files.readString(PAGE));
         assertThat(example.find()).isTrue();
         Files.createDirectories(folder);
-        String dockerfile = Files.readString(DOCS.resolve("shop/Dockerfile"));
+        String dockerfile = Files.readString(SHOP.resolve("Dockerfile"));
         boolean local = Clusters.engine().localBaseImages().orElse(false);
         Files.writeString(
                 folder.resolve("Dockerfile"),
                 local ? dockerfile.replace("debian:bookworm-slim", "ordeal/base:bookworm") : dockerfile);
-        Files.writeString(folder.resolve("shop.py"), Files.readString(DOCS.resolve("shop/shop.py")));
+        Files.writeString(folder.resolve("shop.py"), Files.readString(SHOP.resolve("shop.py")));
         return Files.writeString(folder.resolve("store.yaml"), example.group(1)).toString();
     }
 }

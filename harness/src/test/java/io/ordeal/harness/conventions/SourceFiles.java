@@ -29,7 +29,7 @@ final class SourceFiles {
         Path root = Path.of("..").toRealPath();
         var folders = new ArrayList<Path>();
         MODULES.forEach(module -> folders.add(root.resolve(module).resolve("src")));
-        try (Stream<Path> systems = Files.list(root.resolve(".ci/systems"))) {
+        try (Stream<Path> systems = Files.list(root.resolve("examples/simulated"))) {
             systems.map(module -> module.resolve("src"))
                     .filter(Files::isDirectory)
                     .forEach(folders::add);
