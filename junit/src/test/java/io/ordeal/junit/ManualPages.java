@@ -15,8 +15,9 @@ final class ManualPages {
 
     /** Returns all pages but the README, whose example is an excerpt of another page. */
     static List<Path> all() throws IOException {
+        var others = Stream.of("../CONTRIBUTING.md", "../examples/README.md");
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            List<Path> pages = Stream.concat(Stream.of(Path.of("../CONTRIBUTING.md")), docs.sorted())
+            List<Path> pages = Stream.concat(others.map(Path::of), docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
             assertThat(pages).hasSizeGreaterThanOrEqualTo(40);

@@ -121,6 +121,15 @@ class ManualTest {
         assertThat(withoutSpace(test)).endsWith(withoutSpace(example.group(2)));
     }
 
+    /** {@link SimulationManualControl} runs the test as the page prints it. */
+    @Test
+    void simulatedExamplesAreTheFilesInExamples() throws IOException {
+        String page = withoutSpace(Files.readString(Path.of("../docs/start/simulation.md")));
+        for (String file : List.of("zookeeper/src/test/java/ZooKeeperTest.java", "java-shop/store.yaml")) {
+            assertThat(page).contains(withoutSpace(Files.readString(Path.of("../examples", file))));
+        }
+    }
+
     /** That of the section on transactions. */
     @Test
     void otherCodeIsThatOfATest() throws IOException {

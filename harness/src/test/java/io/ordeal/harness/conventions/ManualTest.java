@@ -26,6 +26,7 @@ class ManualTest {
     private static final Pattern BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
 
     private static final Pattern PAGE_IN_CODE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+    private static final Pattern EXAMPLE = Pattern.compile("(?<![\\w/])examples/[\\w/.-]*\\w");
 
     /** The name of a finding, as a constant or where the finding is made. */
     private static final Pattern FINDING =
@@ -47,7 +48,7 @@ class ManualTest {
     private static List<String> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             List<String> pages = Stream.concat(
-                            Stream.of("README.md", "CONTRIBUTING.md"),
+                            Stream.of("README.md", "CONTRIBUTING.md", "examples/README.md"),
                             docs.map(file -> ROOT.relativize(file).toString()).sorted())
                     .filter(page -> page.endsWith(".md"))
                     .toList();
@@ -122,6 +123,16 @@ class ManualTest {
             }
         }
         assertThat(named).isNotEmpty().isSubsetOf(pages());
+    }
+
+    /** No test runs the commands that need images, so their files are checked here. A build makes the folders {@code target}. */
+    @Test
+    void examplesThatPagesNameExist() throws IOException {
+        var named = new TreeSet<String>();
+        for (String page : pages()) {
+            EXAMPLE.matcher(read(page)).results().forEach(path -> named.add(path.group()));
+        }
+        assertThat(named).isNotEmpty().allMatch(path -> path.contains("/target/") || Files.exists(ROOT.resolve(path)));
     }
 
     @Test

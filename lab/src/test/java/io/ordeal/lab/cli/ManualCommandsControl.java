@@ -45,7 +45,7 @@ class ManualCommandsControl {
             "ordeal bench ", "takes minutes",
             "ordeal found-again", "needs Maven, a Docker engine and minutes",
             "ordeal scoreboard --(outside-only|json|whole-server|cluster docker)", "takes minutes",
-            "ordeal test --system ", "needs a Docker engine and images",
+            "ordeal test --system (?!.* --cluster sim )", "needs a Docker engine and images",
             "ordeal doctor", "its exit code is about this machine",
             "ordeal serve", "uses a fixed port until it is stopped");
 
@@ -102,7 +102,7 @@ class ManualCommandsControl {
     }
 
     static List<Path> pages() throws IOException {
-        var others = Stream.of("../README.md", "../CONTRIBUTING.md");
+        var others = Stream.of("../README.md", "../CONTRIBUTING.md", "../examples/README.md");
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
             List<Path> pages = Stream.concat(others.map(Path::of), docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
@@ -123,7 +123,9 @@ class ManualCommandsControl {
         for (Path sample : children(Path.of("src/test/resources/manual"))) {
             Files.copy(sample, folder.resolve(sample.getFileName()));
         }
-        assertThat(run("cp -R -P .store store", Map.of()).code()).isZero();
+        String copy = "cp -R -P .store store && mkdir examples && cp -R \"$EXAMPLES\"/{clusters,java-shop} examples";
+        String examples = Path.of("../examples").toRealPath().toString();
+        assertThat(run(copy, Map.of("EXAMPLES", examples)).code()).isZero();
     }
 
     private static List<Path> children(Path parent) throws IOException {
@@ -199,7 +201,7 @@ class ManualCommandsControl {
             wrong.assertThat(List.of(String.valueOf(last))).isEqualTo(step.shown());
             return;
         }
-        if (!step.isOrdeal() && !step.command().matches("(cp|echo|cat) (?s:.*)")) {
+        if (!step.isOrdeal() && !step.command().matches("(cp|echo|cat|javac) (?s:.*)")) {
             return;
         }
         if (matches(step, ONLY_PARSED)) {
@@ -245,6 +247,7 @@ class ManualCommandsControl {
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         shell.environment().putAll(environment);
+        shell.environment().put("PATH", Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"));
         Process process = shell.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new CommandResult(process.waitFor(), printed, "");

@@ -1,0 +1,9 @@
+# store.yaml
+java:
+  jars: [target/classes]          # also "lib/*", or published jars, such as org.apache.zookeeper:zookeeper:3.9.4
+  main: Shop
+  arguments: $port $others...
+nodes: 3
+port: 8080
+read: GET /keys/$key
+write: PUT /keys/$key $value
