@@ -52,6 +52,10 @@ class ManualCommandsControl {
     /** The name of the folder of a run. */
     private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z");
 
+    /** The download of a driver. An empty file stands in for it, since no command here connects to a database. */
+    private static final Pattern DOWNLOAD =
+            Pattern.compile("mvn dependency:copy -Dartifact=[^:]+:([^:]+):(\\S+) -DoutputDirectory=(\\S+)");
+
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final int VACUOUS = Verdict.VACUOUS.exitCode();
     private static final String PROMPT = "$ ";
@@ -199,6 +203,11 @@ class ManualCommandsControl {
     private void perform(Step step, SoftAssertions wrong) throws Exception {
         if (step.command().equals("echo $?")) {
             wrong.assertThat(List.of(String.valueOf(last))).isEqualTo(step.shown());
+            return;
+        }
+        var download = DOWNLOAD.matcher(step.command());
+        if (download.matches()) {
+            Files.write(folder.resolve(download.replaceFirst("$3/$1-$2.jar")), new byte[0]);
             return;
         }
         if (!step.isOrdeal() && !step.command().matches("(cp|echo|cat|javac) (?s:.*)")) {
