@@ -129,7 +129,7 @@ final class ContainerDeployment implements Deployment {
     public Cluster attach(Timeline timeline) {
         var ids = new TreeMap<NodeName, String>();
         nodes.forEach((name, node) -> ids.put(name, node.getContainerId()));
-        return prepared().attach(ids, timeline);
+        return prepared().attach(ids, declared, timeline);
     }
 
     @Override

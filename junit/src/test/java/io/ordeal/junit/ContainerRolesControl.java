@@ -27,17 +27,38 @@ class ContainerRolesControl {
                         role("api", 1, (_, _) -> node().withExposedPorts(8080)),
                         role("store1", 1, (_, _) -> node().withLabel("io.ordeal.data", "/data")))
                 .serving("api")) {
-            Run run = store.registers(node -> "http://%s:%s/keys/".formatted(node.getHost(), node.getMappedPort(8080)))
-                    .read((keys, key) -> ComposeIT.send("GET", keys + key))
-                    .write((keys, key, value) -> ComposeIT.send("PUT", keys + key + "/" + value))
-                    .clients(2)
-                    .rate(30)
+            Run run = registers(store)
                     .powerFailures()
                     .schedule("500ms kill store1; 1200ms start")
                     .run(Duration.ofSeconds(2));
 
             assertThat(run).isLinearizable();
             assertThat(run.folder().resolve("nodes/store1/server.log")).hasContent("started\nstarted");
+        }
+    }
+
+    private static Registers<String> registers(Ordeal store) {
+        return store.registers(node -> "http://%s:%s/keys/".formatted(node.getHost(), node.getMappedPort(8080)))
+                    .read((keys, key) -> ComposeIT.send("GET", keys + key))
+                    .write((keys, key, value) -> ComposeIT.send("PUT", keys + key + "/" + value))
+                    .clients(2)
+                    .rate(30);
+    }
+
+    @Test
+    void diskFaultsPassOverNodesWithoutData() {
+        GenericContainer<?> writing = node().withLabel("io.ordeal.data", "/data")
+                .withCommand("sh", "-c", "echo > /data/log; exec perl /store.pl");
+        try (Ordeal store = Ordeal.nodes(
+                        role("api", 1, (_, _) -> node().withExposedPorts(8080)), role("db", 1, (_, _) -> writing))
+                .serving("api")) {
+            Run run = registers(store)
+                    .schedule("500ms disk all full; 1200ms repair-disks")
+                    .run(Duration.ofSeconds(2));
+            assertThat(run.folder().resolve("history.jsonl"))
+                    .content()
+                    .contains("\"db\":\"from now on")
+                    .doesNotContain("disks cannot fail");
         }
     }
 

@@ -4,7 +4,6 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import io.ordeal.docker.engine.Parallel;
-import io.ordeal.docker.fault.ContainerTraps;
 import io.ordeal.docker.fault.Injector;
 import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.node.ContainerNode;
@@ -21,23 +20,21 @@ import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.member.MembershipNemesis;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Faults for containers that others make, such as Testcontainers. */
+/**
+ * Faults for containers that others make, such as Testcontainers. They outlive a run, so this cluster never {@linkplain #hurry hurries}: the
+ * next run needs nodes that have started.
+ */
 public final class AttachedCluster implements Cluster {
 
     private final Runnable healing;
@@ -45,13 +42,10 @@ public final class AttachedCluster implements Cluster {
     private final Optional<String> networkProblem;
     private final Timeline timeline;
     private final Injector injector;
-    private final Map<Class<?>, Optional<String>> hostRefusals = new ConcurrentHashMap<>();
-    private final AtomicBoolean closed = new AtomicBoolean();
-    private final ExecutorService injections =
-            Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+    private final ContainerFaults faults;
 
     /** @param healing ends all faults */
-    private AttachedCluster(SidecarFactory.Nodes nodes, Timeline timeline, Runnable healing) {
+    private AttachedCluster(SidecarFactory.Nodes nodes, boolean hasRoles, Timeline timeline, Runnable healing) {
         this.healing = healing;
         this.nodes = nodes.byName();
         this.networkProblem = nodes.networkProblem();
@@ -60,6 +54,7 @@ public final class AttachedCluster implements Cluster {
                 this.nodes,
                 new MembershipNemesis(new FixedMembers(nodes()), Duration.ZERO),
                 _ -> FaultEvidence.of(false, Map.of()));
+        this.faults = new ContainerFaults(this.nodes, hasRoles, timeline, this::begin);
     }
 
     /** A running cluster of services that several runs use, one after the other. */
@@ -78,6 +73,7 @@ public final class AttachedCluster implements Cluster {
                     : Optional.empty();
             var attached = new AttachedCluster(
                     new SidecarFactory.Nodes(nodes, networkProblem),
+                    true,
                     timeline,
                     () -> Parallel.each(nodes.values(), node -> {
                         node.filter().replace(List.of());
@@ -128,10 +124,10 @@ public final class AttachedCluster implements Cluster {
          *
          * @throws DockerProblem if one of them does not run, or was made without {@link #apply}
          */
-        public AttachedCluster attach(SortedMap<NodeName, String> containers, Timeline timeline) {
+        public AttachedCluster attach(SortedMap<NodeName, String> containers, Roles roles, Timeline timeline) {
             SidecarFactory.Nodes nodes = sidecars.attach(containers);
             return new AttachedCluster(
-                    nodes, timeline, () -> sidecars.detach(nodes.byName().values()));
+                    nodes, !roles.equals(Roles.NONE), timeline, () -> sidecars.detach(nodes.byName().values()));
         }
 
         /**
@@ -156,27 +152,24 @@ public final class AttachedCluster implements Cluster {
 
     @Override
     public void observe(Consumer<ClusterView> seen) {
-        Thread.startVirtualThread(() -> {
-            ClusterView view = ClusterObserver.view(nodes);
-            deliver(() -> seen.accept(view));
-        });
+        faults.observe(view -> view, seen);
     }
 
     @Override
     public Optional<NodeMonitor> monitor() {
-        return Optional.of(new ContainerMonitor(nodes, this::deliver));
+        return Optional.of(faults.monitor());
     }
 
     @Override
     public Optional<CrashPointTraps> traps() {
-        return Optional.of(new ContainerTraps(nodes, this::deliver));
+        return Optional.of(faults.traps());
     }
 
     @Override
     public Optional<String> refusal(Fault fault) {
         return switch (fault) {
             case Fault.SkewClocks _ -> hostRefusal(fault, node -> node.clock().problem());
-            case Fault.FailDisks(var _, DiskFault.FileDamage _) -> problemOfAll(ContainerNode::damageProblem);
+            case Fault.FailDisks(var _, DiskFault.FileDamage _) -> faults.problemOfAll(ContainerNode::damageProblem);
             case Fault.FailDisks(var _, DiskFault disk) ->
                 hostRefusal(fault, node -> node.disk().problem())
                         .or(() -> disk instanceof DiskFault.Lasting
@@ -210,18 +203,12 @@ public final class AttachedCluster implements Cluster {
     @Override
     public Optional<String> setKills(KillMode mode) {
         return NodeDisk.setKills(nodes.values(), mode)
-                .flatMap(_ -> problemOfAll(node -> node.disk().problem()));
+                .flatMap(_ -> faults.problemOfAll(node -> node.disk().problem()));
     }
 
     /** Returns why no node can have a fault of this kind. */
     private Optional<String> hostRefusal(Fault fault, Function<ContainerNode, Optional<String>> problem) {
-        return hostRefusals.computeIfAbsent(fault.getClass(), _ -> problemOfAll(problem));
-    }
-
-    /** Returns the problem of the first node, if all nodes have one. They may have different images. */
-    private Optional<String> problemOfAll(Function<ContainerNode, Optional<String>> problem) {
-        List<Optional<String>> problems = Parallel.map(nodes.values(), problem);
-        return problems.contains(Optional.<String>empty()) ? Optional.empty() : problems.getFirst();
+        return faults.hostRefusal(fault, () -> faults.problemOfAll(problem));
     }
 
     private Optional<String> networkRefusal(Fault fault, Function<ContainerNode, Optional<String>> problem) {
@@ -230,22 +217,7 @@ public final class AttachedCluster implements Cluster {
 
     @Override
     public void inject(Fault fault, Consumer<FaultEvidence> done) {
-        try {
-            injections.execute(() -> {
-                long began = System.nanoTime();
-                Supplier<FaultEvidence> outcome = begin(fault);
-                Thread.startVirtualThread(() -> {
-                    FaultEvidence evidence = outcome.get();
-                    long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
-                    deliver(() -> {
-                        nodes.values().forEach(node -> node.disk().requireIntact());
-                        done.accept(evidence.with(FaultEvidence.MILLIS, millis));
-                    });
-                });
-            });
-        } catch (RejectedExecutionException e) {
-            // The cluster is closed, and needs no evidence.
-        }
+        faults.inject(fault, done);
     }
 
     /** Refuses what the plan was not asked about; there are no changes of members or versions to undo. */
@@ -257,26 +229,14 @@ public final class AttachedCluster implements Cluster {
         return fault instanceof Fault.Gradual ? () -> FaultEvidence.of(false, Map.of()) : injector.begin(fault);
     }
 
-    private void deliver(Runnable callback) {
-        timeline.execute(() -> {
-            if (!closed.get()) {
-                callback.run();
-            }
-        });
-    }
-
     /** Ends all faults, and leaves the containers running. */
     @Override
     public void close() {
-        if (!closed.compareAndSet(false, true)) {
+        if (!faults.stop()) {
             return;
         }
-        injections.shutdownNow();
-        try {
-            var _ = injections.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        faults.endInjection();
+        faults.endChange();
         healing.run();
     }
 }

@@ -5,7 +5,6 @@ import io.ordeal.docker.engine.DockerProblem;
 import io.ordeal.docker.engine.Engine;
 import io.ordeal.docker.engine.Parallel;
 import io.ordeal.docker.engine.RunLock;
-import io.ordeal.docker.fault.ContainerTraps;
 import io.ordeal.docker.fault.Injector;
 import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.http.HttpWire;
@@ -43,19 +42,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** A cluster of containers on the machine of a Docker engine, in a network of its own. */
@@ -100,11 +91,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
     private final NodeFactory factory;
     private final DockerHostProvisioner hosts;
     private final RollingUpgrade versions;
-    private final Injector injector;
-    private final Map<Class<?>, Optional<String>> hostRefusals = new ConcurrentHashMap<>();
-    private final AtomicBoolean closed = new AtomicBoolean();
-    private final ExecutorService injections = oneAtATime();
-    private final ExecutorService changes = oneAtATime();
+    private final ContainerFaults faults;
     private volatile UnaryOperator<List<NodeName>> leaders = _ -> List.of();
 
     private DockerCluster(
@@ -126,10 +113,11 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         this.hosts = new DockerHostProvisioner(nodes, factory, setup.logs());
         boolean canDowngrade = setup.system() instanceof OtherImage other && other.canDowngrade();
         this.versions = new RollingUpgrade(nodes, factory, canDowngrade, setup.logs());
-        this.injector = new Injector(nodes, membership(), versions::change);
+        var injector = new Injector(nodes, membership(), versions::change);
         if (setup.system() instanceof ServiceSystem services) {
             injector.retryStarts(node -> services.serviceOf(node).mayNeedOthers());
         }
+        this.faults = new ContainerFaults(nodes, hasRoles(), timeline, injector::begin);
     }
 
     private MembershipNemesis membership() {
@@ -312,21 +300,17 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
 
     @Override
     public void observe(Consumer<ClusterView> seen) {
-        Thread.startVirtualThread(() -> {
-            ClusterView view = versions.addTo(ClusterObserver.view(nodes))
-                    .withoutDisk(hasRoles() ? ClusterObserver.stateless(nodes.values()) : List.of());
-            deliver(() -> seen.accept(view));
-        });
+        faults.observe(versions::addTo, seen);
     }
 
     @Override
     public Optional<NodeMonitor> monitor() {
-        return Optional.of(new ContainerMonitor(nodes, this::deliver));
+        return Optional.of(faults.monitor());
     }
 
     @Override
     public Optional<CrashPointTraps> traps() {
-        return Optional.of(new ContainerTraps(nodes, this::deliver));
+        return Optional.of(faults.traps());
     }
 
     @Override
@@ -339,7 +323,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         }
         return setup.system()
                 .refusal(fault)
-                .or(() -> hostRefusals.computeIfAbsent(fault.getClass(), _ -> hostRefusal(fault)));
+                .or(() -> faults.hostRefusal(fault, () -> hostRefusal(fault)));
     }
 
     /** An ambush opens the event logs of all nodes; what it waits for is often caused by a fault at the same time. */
@@ -394,9 +378,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         if (!hasRoles()) {
             return ofNode.apply(any());
         }
-        return Parallel.map(nodes.values(), ofNode).contains(Optional.<String>empty())
-                ? Optional.empty()
-                : ofNode.apply(any()).map(why -> "no node can have this fault; at %s, %s".formatted(any().name(), why));
+        return faults.problemOfAll(ofNode).map(why -> "no node can have this fault; at %s, %s".formatted(any().name(), why));
     }
 
     /** Returns the first node; all have the same tools and kernel. */
@@ -404,45 +386,9 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         return nodes.firstEntry().getValue();
     }
 
-    private static ExecutorService oneAtATime() {
-        return Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
-    }
-
-    /** Changes of members and versions take long, so other faults are injected meanwhile. */
     @Override
     public void inject(Fault fault, Consumer<FaultEvidence> done) {
-        boolean isGradual = fault instanceof Fault.Gradual;
-        try {
-            (isGradual ? changes : injections).execute(() -> {
-                long began = System.nanoTime();
-                Supplier<FaultEvidence> outcome = isGradual ? injector.begin(fault) : exclusively(fault);
-                Thread.startVirtualThread(() -> {
-                    FaultEvidence evidence = outcome.get();
-                    long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
-                    deliver(() -> {
-                        nodes.values().forEach(node -> node.disk().requireIntact());
-                        done.accept(evidence.with(FaultEvidence.MILLIS, millis));
-                    });
-                });
-            });
-        } catch (RejectedExecutionException e) {
-            // The cluster is closed, and needs no evidence.
-        }
-    }
-
-    /** Injects a fault while no node can be removed or replaced. */
-    private Supplier<FaultEvidence> exclusively(Fault fault) {
-        synchronized (nodes) {
-            return injector.begin(fault);
-        }
-    }
-
-    private void deliver(Runnable callback) {
-        timeline.execute(() -> {
-            if (!closed.get()) {
-                callback.run();
-            }
-        });
+        faults.inject(fault, done);
     }
 
     @Override
@@ -451,12 +397,11 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
     }
 
     private void close(boolean keepsFiles) {
-        if (!closed.compareAndSet(false, true)) {
+        if (!faults.stop()) {
             return;
         }
-        injections.shutdownNow();
         versions.end();
-        end(changes);
+        faults.endChange();
         try {
             if (keepsFiles) {
                 Parallel.each(nodes.values(), node -> node.keepFiles(setup.logs()));
@@ -465,16 +410,6 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
             nodes.values().forEach(node -> node.shell().close());
         } finally {
             remove(engine, run);
-        }
-    }
-
-    /** Waits for the current change, which could add a container after the others are removed. */
-    private static void end(ExecutorService executor) {
-        executor.shutdownNow();
-        try {
-            var _ = executor.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

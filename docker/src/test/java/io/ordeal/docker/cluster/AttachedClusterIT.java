@@ -22,6 +22,7 @@ import io.ordeal.nemesis.fault.PowerFailure;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
+import io.ordeal.nemesis.topology.Roles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -90,7 +91,7 @@ class AttachedClusterIT {
 
     private static AttachedCluster attach(
             AttachedCluster.Preparation preparation, SortedMap<NodeName, String> containers) {
-        return preparation.attach(containers, TIMELINE);
+        return preparation.attach(containers, Roles.NONE, TIMELINE);
     }
 
     @AfterAll
