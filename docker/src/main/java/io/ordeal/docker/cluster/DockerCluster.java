@@ -10,7 +10,6 @@ import io.ordeal.docker.fault.NetworkFaults;
 import io.ordeal.docker.http.HttpWire;
 import io.ordeal.docker.image.ImageBuild;
 import io.ordeal.docker.image.OtherImages;
-import io.ordeal.docker.image.SidecarImage;
 import io.ordeal.docker.node.ContainerCommand;
 import io.ordeal.docker.node.ContainerNode;
 import io.ordeal.docker.node.NodeDisk;
@@ -19,7 +18,6 @@ import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.MemberCommands.LeaderAware;
 import io.ordeal.docker.system.NodeAccess;
 import io.ordeal.docker.system.NodeAccess.CommandResult;
-import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.docker.system.SystemUnderTest.OtherImage;
 import io.ordeal.nemesis.cluster.CrashPointTraps;
@@ -106,16 +104,12 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         this.run = run;
         this.timeline = timeline;
         this.factory = factory;
-        this.nodes = new ConcurrentSkipListMap<>(
-                setup.system() instanceof ServiceSystem services
-                        ? factory.make(services, progress)
-                        : factory.launch(setup.nodes()));
+        this.nodes = new ConcurrentSkipListMap<>(factory.kind().make(factory, setup.nodes(), progress));
         this.hosts = new DockerHostProvisioner(nodes, factory, setup.logs());
-        boolean canDowngrade = setup.system() instanceof OtherImage other && other.canDowngrade();
-        this.versions = new RollingUpgrade(nodes, factory, canDowngrade, setup.logs());
+        this.versions = new RollingUpgrade(nodes, factory, setup.logs());
         var injector = new Injector(nodes, membership(), versions::change);
-        if (setup.system() instanceof ServiceSystem services) {
-            injector.retryStarts(node -> services.serviceOf(node).mayNeedOthers());
+        if (hasRoles()) {
+            injector.retryStarts(node -> factory.kind().service(node).orElseThrow().mayNeedOthers());
         }
         this.faults = new ContainerFaults(nodes, hasRoles(), timeline, injector::begin);
     }
@@ -146,14 +140,14 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
     private static DockerCluster start(
             Engine engine, Setup setup, Timeline timeline, Consumer<String> progress, Optional<String> endUnderInit) {
         List<String> images = images(engine, setup.system(), progress);
-        String tools =
-                setup.system() instanceof OtherImage ? SidecarImage.provide(engine, progress) : images.getFirst();
         var run = RunLock.begin();
-        var factory = new NodeFactory(engine, run, setup.system(), setup.shortcuts(), images, tools);
-        endUnderInit.ifPresent(end -> factory.versions().forEach(version -> version.runWithoutInit(end)));
-        long began = System.nanoTime();
+        long began;
         DockerCluster cluster;
         try {
+            SystemKind kind = SystemKind.of(engine, run, setup.system(), images, progress);
+            endUnderInit.ifPresent(end -> kind.versions().forEach(version -> version.runWithoutInit(end)));
+            began = System.nanoTime();
+            var factory = new NodeFactory(engine, run, kind, setup.shortcuts());
             cluster = new DockerCluster(engine, setup, run, timeline, factory, progress);
         } catch (RuntimeException e) {
             remove(engine, run);
@@ -175,24 +169,18 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
 
     /** Returns the leader, if nodes report one. */
     private Optional<NodeName> awaitReady(Consumer<String> progress) {
-        if (setup.system() instanceof ServiceSystem services) {
-            new ServiceStart(services, factory, nodes, setup.logs(), progress).perform();
-            return ClusterObserver.leaders(nodes.values()).stream().findFirst();
-        }
-        return new EqualStart(setup.system()).awaitReady(nodes, progress);
+        return factory.kind().awaitReady(factory, nodes, setup.logs(), progress);
     }
 
     private boolean hasRoles() {
-        return setup.system() instanceof ServiceSystem;
+        return factory.kind().hasRoles();
     }
 
     /** Returns how a node has ended, if another attempt without init is worthwhile. Only the last attempt keeps its logs. */
     private Optional<String> closeAfterFailedStart() {
         Optional<String> end = Optional.empty();
         try {
-            if (setup.system() instanceof OtherImage && !hasRoles()) {
-                end = StartFailure.endUnderInit(nodes.values());
-            }
+            end = factory.kind().endUnderInit(nodes.values());
             return end;
         } finally {
             close(end.isEmpty());

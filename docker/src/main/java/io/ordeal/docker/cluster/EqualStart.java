@@ -12,8 +12,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/** Waits until equal nodes, which have all been started, are a cluster. */
-record EqualStart(SystemUnderTest system) {
+/**
+ * Waits until equal nodes, which have all been started, are a cluster.
+ *
+ * @param isBundled whether Ordeal brings the system with it, and so knows its port and how it names its leader
+ */
+record EqualStart(SystemUnderTest system, boolean isBundled) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -37,7 +41,7 @@ record EqualStart(SystemUnderTest system) {
                         ClusterObserver.leaders(nodes.values()).stream().findFirst();
                 if (leader.isPresent()
                         || !(system instanceof SystemUnderTest.LeaderProbe)
-                        || system instanceof SystemUnderTest.OtherImage) {
+                        || !isBundled) {
                     return leader;
                 }
             }
@@ -62,7 +66,7 @@ record EqualStart(SystemUnderTest system) {
     /** The port and the path of an image that others have made may be wrong. */
     private DockerProblem timedOut(SortedMap<NodeName, ContainerNode> nodes, List<ContainerNode> silent) {
         DockerProblem problem = StartFailure.timedOut(TIMEOUT, nodes.values(), silent);
-        return system instanceof SystemUnderTest.OtherImage
+        return !isBundled
                 ? new DockerProblem("%s%nIf the nodes run, check what %s says: they have to %s port %s."
                         .formatted(
                                 problem.getMessage(),

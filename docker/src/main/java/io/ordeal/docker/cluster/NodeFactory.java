@@ -10,20 +10,13 @@ import io.ordeal.docker.engine.Parallel;
 import io.ordeal.docker.engine.RunLock;
 import io.ordeal.docker.engine.Shell;
 import io.ordeal.docker.node.ContainerNode;
-import io.ordeal.docker.node.Init;
-import io.ordeal.docker.node.ListeningProcess;
 import io.ordeal.docker.node.NetworkEmulator;
-import io.ordeal.docker.node.NodeClock;
-import io.ordeal.docker.node.NodeDisk;
-import io.ordeal.docker.node.NodeProcess;
 import io.ordeal.docker.node.PacketFilter;
 import io.ordeal.docker.node.StartPatience;
-import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.Service;
-import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.topology.NodeName;
@@ -31,8 +24,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -47,18 +38,8 @@ final class NodeFactory {
 
     private final Engine engine;
     private final RunLock run;
-    private final SystemUnderTest system;
+    private final SystemKind kind;
     private final List<Shortcut> shortcuts;
-    private final String image;
-    private final String tools;
-
-    /** The versions of a program whose image others have made; none if Ordeal brings it. */
-    private final List<OtherProgram> others;
-
-    /** The program of each service, by its name; none if the nodes are equal. */
-    private final Map<String, OtherProgram> services = new TreeMap<>();
-
-    private final Optional<ServiceVolumes> volumes;
 
     /** The nodes that this machine reaches only at published ports. */
     private final Set<NodeName> remote = ConcurrentHashMap.newKeySet();
@@ -68,63 +49,22 @@ final class NodeFactory {
 
     /** @param image name of the image that was built for the system, with the tools for faults */
     NodeFactory(Engine engine, RunLock run, SystemUnderTest system, List<Shortcut> shortcuts, String image) {
-        this(engine, run, system, shortcuts, List.of(image), image);
+        this(engine, run, new BundledNodes(engine, system, image), shortcuts);
     }
 
-    /**
-     * @param images names of those in which the system runs: of its versions, the first one at the beginning, or of its services
-     * @param tools name of one with the tools for faults
-     */
-    NodeFactory(
-            Engine engine,
-            RunLock run,
-            SystemUnderTest system,
-            List<Shortcut> shortcuts,
-            List<String> images,
-            String tools) {
+    NodeFactory(Engine engine, RunLock run, SystemKind kind, List<Shortcut> shortcuts) {
         this.engine = engine;
         this.run = run;
-        this.system = system;
+        this.kind = kind;
         this.shortcuts = shortcuts;
-        this.image = images.getFirst();
-        this.tools = tools;
-        this.others = system instanceof SystemUnderTest.OtherImage program && !(system instanceof ServiceSystem)
-                ? images.stream()
-                        .map(each -> new OtherProgram(engine, run, program, each, ContainerSettings.DEFAULT))
-                        .toList()
-                : List.of();
-        this.volumes = system instanceof ServiceSystem all ? Optional.of(plan(all, images)) : Optional.empty();
-    }
-
-    private ServiceVolumes plan(ServiceSystem all, List<String> images) {
-        for (int i = 0; i < images.size(); i++) {
-            Service service = all.services().get(i);
-            services.put(
-                    service.name(),
-                    new OtherProgram(engine, run, service.program(), images.get(i), service.settings()));
-        }
-        return new ServiceVolumes(
-                engine, run, new MountPlan(all, service -> program(service).declaredVolumes()));
-    }
-
-    OtherProgram program(Service service) {
-        return Objects.requireNonNull(services.get(service.name()));
-    }
-
-    /** Returns the program with which a node begins; empty if Ordeal brings it. */
-    private Optional<OtherProgram> program(NodeName node) {
-        return system instanceof ServiceSystem all
-                ? Optional.of(program(all.serviceOf(node)))
-                : others.stream().findFirst();
     }
 
     private SystemUnderTest systemOf(NodeName node) {
-        return system instanceof ServiceSystem all ? all.serviceOf(node).program() : system;
+        return kind.service(node).<SystemUnderTest>map(Service::program).orElseGet(kind::system);
     }
 
-    /** Returns the versions of a program whose image others have made, the first one at the beginning. */
-    List<OtherProgram> versions() {
-        return others;
+    SystemKind kind() {
+        return kind;
     }
 
     /** Makes the nodes of a new cluster of equal nodes, without starting their processes. */
@@ -137,19 +77,9 @@ final class NodeFactory {
         return make(numbered(count), this::start);
     }
 
-    /** Makes the containers of all services, also of those that run once, without starting their processes. */
-    SortedMap<NodeName, ContainerNode> make(ServiceSystem all, Consumer<String> progress) {
-        volumes.orElseThrow().fill(tools, progress);
-        SortedMap<NodeName, ContainerNode> nodes = make(
-                all.services().stream()
-                        .flatMap(service -> service.containers().stream())
-                        .toList(),
-                _ -> {});
-        services.forEach((name, program) -> program.refusedLimits()
-                .ifPresent(why ->
-                        progress.accept("%s runs with the engine's default ulimits, since this host refuses its own: %s"
-                                .formatted(name, why))));
-        return nodes;
+    /** Makes the nodes of a new cluster, without starting their processes. */
+    SortedMap<NodeName, ContainerNode> make(List<NodeName> names) {
+        return make(names, _ -> {});
     }
 
     private static List<NodeName> numbered(int count) {
@@ -159,13 +89,12 @@ final class NodeFactory {
     }
 
     private SortedMap<NodeName, ContainerNode> make(List<NodeName> names, Consumer<ContainerNode> made) {
-        var own = new Pods(engine, run, system, tools);
+        var own = new Pods(engine, run, kind);
         pods = Optional.of(own);
         List<NodeAddress> all =
                 names.stream().map(name -> address(name, own.nextAddress(name))).toList();
         List<NodeAddress> members = all.stream()
-                .filter(member -> !(system instanceof ServiceSystem with)
-                        || with.roles().roleOf(member.name()).isPresent())
+                .filter(member -> kind.isMember(member.name()))
                 .toList();
         var nodes = new TreeMap<NodeName, ContainerNode>();
         Parallel.map(all, member -> {
@@ -226,14 +155,14 @@ final class NodeFactory {
      *
      * @param nodes of the cluster
      */
-    ContainerNode replace(ContainerNode node, OtherProgram version, Collection<ContainerNode> nodes) {
+    ContainerNode replace(ContainerNode node, ImageContainers version, Collection<ContainerNode> nodes) {
         node.disk().handOver();
         remove(node.container());
         var pod = new Pod(node.member(), node.pod(), data(node.member()), node.shell());
         List<NodeAddress> members = nodes.stream().map(ContainerNode::member).toList();
         var launch = new Launch(node.member(), members, ContainerNode.FOLDER, false);
         return attempt(node.name(), Optional.of(node.pod()), () -> {
-            Program program = create(version, pod, launch, node.client());
+            NodeParts program = kind.create(version, pod, startOf(launch, node.client()));
             return new ContainerNode(
                     node.system(),
                     node.member(),
@@ -268,7 +197,7 @@ final class NodeFactory {
         } catch (ConflictException e) {
             // Another container shares the volume. It goes at the end of the run.
         }
-        program(pod.member().name())
+        kind.containers(pod.member().name())
                 .ifPresent(program -> program.removeTools(pod.member().name()));
     }
 
@@ -301,7 +230,7 @@ final class NodeFactory {
                 .withName(data.getPath())
                 .withLabels(run.labels())
                 .exec();
-        Optional<OtherProgram> program = program(member.name());
+        Optional<ImageContainers> program = kind.containers(member.name());
         var binds = new ArrayList<>(List.of(data));
         program.ifPresent(other -> binds.add(other.makeTools(member.name())));
         var ports = new ArrayList<>(List.of(member.clientPort()));
@@ -318,7 +247,7 @@ final class NodeFactory {
 
     /** The volume outlives the process, and the pod has it, too. */
     private Bind data(NodeAddress member) {
-        String volume = volumes.flatMap(all -> all.dataVolume(member.name()))
+        String volume = kind.dataVolume(member.name())
                 .orElseGet(() -> "ordeal-%s-%s".formatted(run.id(), member.name()));
         return new Bind(volume, new Volume(ContainerNode.DATA));
     }
@@ -331,9 +260,7 @@ final class NodeFactory {
         NodeAddress member = pod.member();
         Shell shell = pod.shell();
         InetSocketAddress client = address(member, pod.container(), member.clientPort());
-        Program program = program(member.name())
-                .map(each -> create(each, pod, launch, client))
-                .orElseGet(() -> own(pod, launch, client));
+        NodeParts program = kind.create(pod, startOf(launch, client));
         return new ContainerNode(
                 systemOf(member.name()),
                 member,
@@ -351,41 +278,8 @@ final class NodeFactory {
                 engine.client());
     }
 
-    /** A node's program, its container, and what makes its clocks and its disk fail. */
-    record Program(String container, NodeProcess process, Init init, NodeClock clock, NodeDisk disk) {}
-
-    /** Makes the container of a program whose image others have made. */
-    private Program create(OtherProgram program, Pod pod, Launch launch, InetSocketAddress client) {
-        NodeName name = pod.member().name();
-        NodeMounts mounts =
-                volumes.map(all -> all.of(name, pod.data().getPath())).orElseGet(() -> program.mounts(pod));
-        Program made = program.create(pod, arguments(launch), variables(launch), mounts, client);
-        boolean hasPort = !(system instanceof ServiceSystem all)
-                || (client.getPort() > 0
-                        && !all.roles().servingAmong(List.of(name)).isEmpty());
-        return hasPort
-                ? made
-                : new Program(
-                        made.container(),
-                        new ListeningProcess(made.process(), pod.shell()),
-                        made.init(),
-                        made.clock(),
-                        made.disk());
-    }
-
-    /** A program that Ordeal brings with it runs in the pod. */
-    private Program own(Pod pod, Launch launch, InetSocketAddress client) {
-        var words = new ArrayList<>(List.of("env"));
-        words.addAll(variables(launch));
-        words.addAll(entryPoint());
-        words.addAll(arguments(launch));
-        return BundledProgram.create(system, pod, words, client);
-    }
-
-    private List<String> entryPoint() {
-        var config = Objects.requireNonNull(
-                engine.client().inspectImageCmd(image).exec().getConfig(), image);
-        return List.of(Objects.requireNonNull(config.getEntrypoint(), image));
+    private SystemKind.Start startOf(Launch launch, InetSocketAddress client) {
+        return new SystemKind.Start(arguments(launch), variables(launch), client);
     }
 
     private List<String> variables(Launch launch) {
@@ -397,6 +291,7 @@ final class NodeFactory {
     }
 
     private List<String> arguments(Launch launch) {
+        SystemUnderTest system = kind.system();
         var arguments = new ArrayList<>(joining.filter(_ -> launch.joins())
                 .flatMap(commands -> commands.arguments(launch))
                 .orElseGet(() -> system.arguments(launch)));

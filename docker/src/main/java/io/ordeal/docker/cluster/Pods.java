@@ -16,8 +16,6 @@ import io.ordeal.docker.node.ShellProcess;
 import io.ordeal.docker.system.ContainerSettings;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.Service;
-import io.ordeal.docker.system.ServiceSystem;
-import io.ordeal.docker.system.SystemUnderTest;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -38,8 +36,7 @@ final class Pods {
 
     private final Engine engine;
     private final RunLock run;
-    private final SystemUnderTest system;
-    private final String image;
+    private final SystemKind kind;
     private final ContainerNetwork network;
     private final AtomicInteger addresses = new AtomicInteger();
 
@@ -50,31 +47,16 @@ final class Pods {
      */
     record Pod(NodeAddress member, String container, Bind data, Shell shell) {}
 
-    /** @param image has the tools for faults */
-    Pods(Engine engine, RunLock run, SystemUnderTest system, String image) {
+    Pods(Engine engine, RunLock run, SystemKind kind) {
         this.engine = engine;
         this.run = run;
-        this.system = system;
-        this.image = image;
-        this.network =
-                system instanceof ServiceSystem services && services.subnet().isPresent()
-                        ? ContainerNetwork.create(engine, run, services.subnet().get(), fixedAddresses(services))
-                        : ContainerNetwork.create(engine, run);
-    }
-
-    private static List<String> fixedAddresses(ServiceSystem system) {
-        return system.services().stream()
-                .flatMap(service -> service.settings().networking().address().stream())
-                .toList();
-    }
-
-    private Optional<Service> service(NodeName node) {
-        return system instanceof ServiceSystem services ? Optional.of(services.serviceOf(node)) : Optional.empty();
+        this.kind = kind;
+        this.network = kind.network(engine, run);
     }
 
     /** Returns the service of a node that the cluster begins with. A node that joins has neither its aliases nor its address. */
     private Optional<Service> origin(NodeName node) {
-        return service(node).filter(service -> service.containers().contains(node));
+        return kind.service(node).filter(service -> service.containers().contains(node));
     }
 
     /** Returns the address for a new node. */
@@ -87,7 +69,7 @@ final class Pods {
     /** Returns the host names of a node in the network. */
     List<String> names(NodeName node) {
         var names = new LinkedHashSet<>(List.of(node.value()));
-        service(node)
+        kind.service(node)
                 .filter(service -> service.containers().size() > 1)
                 .ifPresent(service -> names.add(service.name()));
         origin(node).ifPresent(service -> {
@@ -108,7 +90,7 @@ final class Pods {
      */
     Pod start(NodeAddress member, String name, List<Bind> binds, List<Integer> ports) {
         NodeName node = member.name();
-        ContainerSettings settings = service(node).map(Service::settings).orElse(ContainerSettings.DEFAULT);
+        ContainerSettings settings = kind.service(node).map(Service::settings).orElse(ContainerSettings.DEFAULT);
         List<ExposedPort> exposed = ports.stream()
                 .filter(port -> port > 0)
                 .distinct()
@@ -125,7 +107,7 @@ final class Pods {
                 .withSysctls(settings.networking().sysctls());
         settings.limits().sharedMemory().ifPresent(host::withShmSize);
         String id = engine.client()
-                .createContainerCmd(image)
+                .createContainerCmd(kind.tools())
                 .withName(name)
                 .withLabels(run.labels())
                 .withEntrypoint(ShellProcess.SHELL)
@@ -167,7 +149,7 @@ final class Pods {
     }
 
     private List<String> networks(NodeName node) {
-        return service(node)
+        return kind.service(node)
                 .map(Service::settings)
                 .orElse(ContainerSettings.DEFAULT)
                 .networking()

@@ -49,17 +49,17 @@ final class RollingUpgrade {
      * @param canDowngrade whether a node can return to an earlier version
      * @param logs the folder for the nodes' files
      */
-    RollingUpgrade(SortedMap<NodeName, ContainerNode> nodes, NodeFactory factory, boolean canDowngrade, Path logs) {
+    RollingUpgrade(SortedMap<NodeName, ContainerNode> nodes, NodeFactory factory, Path logs) {
         this.nodes = nodes;
         this.factory = factory;
-        this.canDowngrade = canDowngrade;
+        this.canDowngrade = factory.kind().canDowngrade();
         this.logs = logs;
-        this.last = factory.versions().size() - 1;
+        this.last = factory.kind().versions().size() - 1;
     }
 
     /** Returns why versions cannot change; empty if they can. */
     Optional<String> problem() {
-        return factory.versions().stream()
+        return factory.kind().versions().stream()
                 .flatMap(version -> version.dataProblem().stream())
                 .findFirst()
                 .map("an upgrade would lose the data: "::concat);
@@ -127,7 +127,7 @@ final class RollingUpgrade {
 
     /** A node that is down because of another fault stays so. */
     private NodeEffect replace(NodeName name, int version) {
-        OtherProgram program = factory.versions().get(version);
+        ImageContainers program = factory.kind().versions().get(version);
         ContainerNode node;
         synchronized (nodes) {
             ContainerNode old = nodes.get(name);
@@ -162,7 +162,7 @@ final class RollingUpgrade {
                 .withVersion(program.image());
     }
 
-    private static NodeEffect effect(ContainerNode node, OtherProgram program, String text) {
+    private static NodeEffect effect(ContainerNode node, ImageContainers program, String text) {
         return new NodeEffect(node.name(), true, program.image() + ", " + text).withVersion(program.image());
     }
 

@@ -50,6 +50,7 @@ final class ServiceStart {
         COMPLETED
     }
 
+    private final ServiceNodes services;
     private final ServiceSystem system;
     private final NodeFactory factory;
     private final SortedMap<NodeName, ContainerNode> nodes;
@@ -62,12 +63,13 @@ final class ServiceStart {
      * @param logs the folder for their files
      */
     ServiceStart(
-            ServiceSystem system,
+            ServiceNodes services,
             NodeFactory factory,
             SortedMap<NodeName, ContainerNode> nodes,
             Path logs,
             Consumer<String> progress) {
-        this.system = system;
+        this.services = services;
+        this.system = services.system();
         this.factory = factory;
         this.nodes = nodes;
         this.logs = logs;
@@ -159,7 +161,7 @@ final class ServiceStart {
             this.service = system.serviceOf(name);
             this.isJob = system.roles().roleOf(name).isEmpty();
             this.serves = system.roles().serving().contains(name);
-            this.check = factory.program(service).healthCheck().filter(_ -> !isJob || isHealthNeeded());
+            this.check = services.containers(service).healthCheck().filter(_ -> !isJob || isHealthNeeded());
         }
 
         private ContainerNode node() {
@@ -200,10 +202,10 @@ final class ServiceStart {
                 stage = Stage.COMPLETED;
                 return;
             }
-            OtherProgram program = factory.program(service);
+            ImageContainers program = services.containers(service);
             String end = "exit code %s, %s"
                     .formatted(exitCode, String.join(" ", node().output().lastLines(1)));
-            if (node().init().absence().isEmpty() && OtherProgram.mentionsProcess1(end)) {
+            if (node().init().absence().isEmpty() && ImageContainers.mentionsProcess1(end)) {
                 progress.accept("%s ended with %s; trying its command as process 1".formatted(name, end));
                 program.runWithoutInit(end);
                 nodes.put(name, factory.replace(node(), program, members()));

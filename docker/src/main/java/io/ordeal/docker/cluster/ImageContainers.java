@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the containers of an image that others have made. {@link Init} is their process 1, unless the image's command has to be. */
-final class OtherProgram {
+final class ImageContainers {
 
     /** What init systems say when they are not process 1. */
     private static final Pattern WANTS_PROCESS_1 =
@@ -51,7 +51,7 @@ final class OtherProgram {
     /** Why the command runs without init; empty if it runs under it. */
     private volatile Optional<String> withoutInit = Optional.empty();
 
-    OtherProgram(Engine engine, RunLock run, OtherImage system, String image, ContainerSettings settings) {
+    ImageContainers(Engine engine, RunLock run, OtherImage system, String image, ContainerSettings settings) {
         this.settings = settings;
         this.engine = engine;
         this.run = run;
@@ -141,7 +141,7 @@ final class OtherProgram {
      * @param arguments none for those of the image
      * @param client address on which this machine reaches the client port
      */
-    NodeFactory.Program create(
+    NodeParts create(
             Pods.Pod pod, List<String> arguments, List<String> variables, NodeMounts mounts, InetSocketAddress client) {
         var init = new Init(pod.shell(), withoutInit);
         boolean hasLimits =
@@ -166,7 +166,7 @@ final class OtherProgram {
         }
         var disk = new NodeDisk(
                 init, new DataFolder(ContainerNode.DATA, mounts.data().problem()));
-        return new NodeFactory.Program(container, process, init, new NodeClock(init), disk);
+        return new NodeParts(container, process, init, new NodeClock(init), disk);
     }
 
     private CreateContainerCmd command(
