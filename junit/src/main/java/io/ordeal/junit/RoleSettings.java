@@ -50,7 +50,7 @@ final class RoleSettings {
 
     /** @param declared {@link Roles#NONE} for {@code count} equal nodes, which get no role unless the test sets some of them apart */
     Roles applyTo(Roles declared, int count) {
-        if (!declared.equals(Roles.NONE)) {
+        if (!declared.areNone()) {
             return applyTo(declared);
         }
         return serving.isEmpty() && spared.isEmpty() && needs.isEmpty() && groups.isEmpty()

@@ -92,7 +92,7 @@ final class SharedStore {
      * @param method of the API that was given the name
      */
     List<NodeName> resolve(String method, String name) {
-        Roles known = roles.equals(Roles.NONE)
+        Roles known = roles.areNone()
                 ? Roles.of(List.of(RoleSettings.equalNodes(deployment.nodes().size())))
                 : roles;
         return RoleSettings.inMethod(method, () -> known.resolve(List.of(name)));

@@ -18,7 +18,7 @@ public record ClusterShape(Roles roles, Optional<Integer> nodes, Duration failov
 
     /** Returns whether the description says how many nodes there are, so that no seed draws that. */
     public boolean hasSize() {
-        return nodes.isPresent() || !roles.equals(Roles.NONE);
+        return nodes.isPresent() || !roles.areNone();
     }
 
     /** Sets what the description says, and keeps the other settings. */

@@ -220,7 +220,7 @@ final class NodeFaults {
     }
 
     private boolean isName(String name) {
-        return quorum.roles().equals(Roles.NONE)
+        return quorum.roles().areNone()
                 ? NAME.matcher(name).matches()
                 : !name.isEmpty() && quorum.roles().roleOf(new NodeName(name)).isPresent();
     }

@@ -11,7 +11,7 @@ public record Quorum(Roles roles) {
 
     /** @param members all nodes of the cluster at that moment */
     public boolean isMet(Collection<NodeName> nodes, Collection<NodeName> members) {
-        if (roles.equals(Roles.NONE)) {
+        if (roles.areNone()) {
             return nodes.size() > members.size() / 2;
         }
         return !roles.servingAmong(List.copyOf(nodes)).isEmpty()

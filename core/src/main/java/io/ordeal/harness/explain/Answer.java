@@ -85,7 +85,7 @@ final class Answer {
             all.addAll(others);
         });
         Roles roles = circumstances.roles();
-        if (!roles.equals(Roles.NONE)) {
+        if (!roles.areNone()) {
             all.addAll(roles.nodes());
             all.removeIf(other -> links.cuts(node, other) || links.cuts(other, node));
             return !new Quorum(roles).isMet(all, roles.nodes());

@@ -4,7 +4,6 @@ import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
-import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +71,7 @@ public record LongFault(Schedule before, Schedule rest) {
     /** Finds the long fault of a plan with roles or {@code failover}. A schedule that was edited or shrunk may have one, too. */
     public static Optional<LongFault> of(TestPlan plan) {
         List<ScheduledFault> all = plan.schedule().faults();
-        if ((plan.roles().equals(Roles.NONE) && plan.failover().isZero()) || all.size() < 2) {
+        if ((plan.roles().areNone() && plan.failover().isZero()) || all.size() < 2) {
             return Optional.empty();
         }
         List<ScheduledFault> before = all.subList(0, all.size() - 2);

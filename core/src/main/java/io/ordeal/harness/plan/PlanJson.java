@@ -69,7 +69,7 @@ public final class PlanJson {
 
     public static String write(TestPlan plan) {
         ObjectNode fields = JSON.valueToTree(plan);
-        if (plan.roles().equals(Roles.NONE)) {
+        if (plan.roles().areNone()) {
             fields.remove("roles");
         }
         if (plan.failover().isZero()) {

@@ -75,7 +75,7 @@ public final class TestCommandLine {
         var options = new ArrayList<String>();
         boolean mayDiffer =
                 plan.nodes() != TestPlan.DEFAULT_NODES || plan.definition().contains("nodes");
-        if (plan.roles().equals(Roles.NONE) && mayDiffer) {
+        if (plan.roles().areNone() && mayDiffer) {
             options.add("--nodes " + plan.nodes());
         }
         if (plan.failover().isPositive()) {

@@ -137,7 +137,7 @@ public record TestPlan(
         require(!recoveryLimit.isNegative(), "recovery limit must not be negative");
         require(!failover.isNegative(), "failover must not be negative");
         require(
-                roles.equals(Roles.NONE) || roles.nodes().size() == nodes,
+                roles.areNone() || roles.nodes().size() == nodes,
                 "the roles have %s nodes, not %s".formatted(roles.nodes().size(), nodes));
     }
 
@@ -204,7 +204,7 @@ public record TestPlan(
 
     /** Returns the nodes with which the run begins. */
     public List<NodeName> members() {
-        return !roles.equals(Roles.NONE)
+        return !roles.areNone()
                 ? roles.nodes()
                 : IntStream.rangeClosed(1, nodes)
                         .mapToObj(number -> new NodeName("n" + number))
@@ -430,7 +430,7 @@ public record TestPlan(
         /** Gives the nodes roles and names of their own, and sets their number. */
         public Builder roles(Roles ofNodes) {
             roles = ofNodes;
-            nodes = ofNodes.equals(Roles.NONE) ? nodes : ofNodes.nodes().size();
+            nodes = ofNodes.areNone() ? nodes : ofNodes.nodes().size();
             return this;
         }
 

@@ -180,7 +180,7 @@ final class Availability {
     }
 
     private String enough() {
-        return plan.roles().equals(Roles.NONE) ? "a majority" : "enough nodes of each role";
+        return plan.roles().areNone() ? "a majority" : "enough nodes of each role";
     }
 
     private Finding notJudged(RunPhases phases) {
@@ -188,7 +188,7 @@ final class Availability {
                 .formatted(
                         ServiceLimits.text(limits.silence()),
                         enough(),
-                        plan.roles().equals(Roles.NONE)
+                        plan.roles().areNone()
                                 ? "let faults and the run last longer"
                                 : "let a kill or a pause last longer, since a partition does not count while a proxy reaches both sides");
         return new Finding(

@@ -16,7 +16,6 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Event.Completion;
 import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.histories.op.Outcome;
-import io.ordeal.nemesis.topology.Roles;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -89,7 +88,7 @@ public final class RegisterWorkload extends NamedWorkload {
                         List.of(3, 3, 1, 1))
                 : new Mix(functions().contains("cas") ? List.of(writes, drawn(Kind.CAS, plan)) : List.of(writes));
         Generator choices = halfOnlyReading(drawn(Kind.READ, plan), updates);
-        boolean failsOver = !plan.roles().equals(Roles.NONE) || plan.failover().isPositive();
+        boolean failsOver = !plan.roles().areNone() || plan.failover().isPositive();
         return new Ops(
                 Collections.nCopies(plan.keys(), new KeyState(1, null)),
                 failsOver && plan.keys() > 1 ? new ReadAfterOutage(false, choices) : choices);

@@ -259,7 +259,7 @@ final class RunOptions {
             Roles roles = SystemFile.set(TestPlan.builder().faults("none"), system)
                     .build()
                     .roles();
-            if (!roles.equals(Roles.NONE)) {
+            if (!roles.areNone()) {
                 throw new CommandException(
                         "--nodes: %s has roles, which decide the number of nodes: %s; leave the option out, and change the nodes of a role or the replicas of a service"
                                 .formatted(system, roles.text()));

@@ -113,7 +113,7 @@ final class ValidateCommand implements Callable<Integer> {
                 .build();
         var system = (StoreFile) Clusters.system(plan);
         Roles roles = plan.roles();
-        if (roles.equals(Roles.NONE)) {
+        if (roles.areNone()) {
             row("nodes", plan.nodes() + " equal nodes, which all serve clients");
         } else {
             printRoles(roles);

@@ -20,7 +20,7 @@ record NarrowerTargets(Roles roles) {
     static Stream<TestPlan> of(TestPlan plan) {
         List<ScheduledFault> faults = plan.schedule().faults();
         var narrower = new NarrowerTargets(plan.roles());
-        return IntStream.range(0, plan.roles().equals(Roles.NONE) ? 0 : faults.size())
+        return IntStream.range(0, plan.roles().areNone() ? 0 : faults.size())
                 .boxed()
                 .flatMap(number -> narrower.of(faults.get(number).fault()).map(fault -> {
                     var changed = new ArrayList<>(faults);

@@ -7,7 +7,6 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.nemesis.schedule.DamagePackages;
-import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,7 +56,7 @@ final class Reductions {
 
     /** The nodes of roles are described by the store, so their number stays. */
     private static Stream<TestPlan> fewerNodes(TestPlan plan) {
-        return below(plan.roles().equals(Roles.NONE) ? plan.nodes() : 1)
+        return below(plan.roles().areNone() ? plan.nodes() : 1)
                 .filter(nodes -> nodes >= DamagePackages.smallestCluster(plan.schedule()))
                 .boxed()
                 .flatMap(nodes ->

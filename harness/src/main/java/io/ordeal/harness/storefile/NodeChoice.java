@@ -17,7 +17,7 @@ public record NodeChoice(List<String> names) {
 
     static NodeChoice parse(Optional<YamlValue> field, Roles roles) {
         return field.map(value -> {
-                    if (roles.equals(Roles.NONE)) {
+                    if (roles.areNone()) {
                         value.elements()
                                 .forEach(each ->
                                         each.text("n[1-9][0-9]?", "a node; without roles, they are n1, n2 and so on"));

@@ -101,7 +101,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
 
     private void requireRoles(TestPlan plan) {
         Roles described = definition.nodes().roles();
-        if (described.equals(Roles.NONE) != plan.roles().equals(Roles.NONE)
+        if (described.areNone() != plan.roles().areNone()
                 || !described.nodes().containsAll(plan.roles().nodes())) {
             throw new InvalidPlanException(
                     "the plan does not have the roles of %s; make the plan with ordeal test".formatted(plan.system()));
@@ -141,7 +141,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         }
         List<Workload> described = DescribedWorkloads.all(
                 definition.access(),
-                plan.roles().equals(Roles.NONE)
+                plan.roles().areNone()
                         ? plan.nodes()
                         : plan.roles().serving().size());
         // Without any, the refusal of the usual one says what to add.

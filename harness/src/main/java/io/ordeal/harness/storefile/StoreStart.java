@@ -16,7 +16,6 @@ import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;
 import io.ordeal.nemesis.topology.NodeName;
-import io.ordeal.nemesis.topology.Roles;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +99,7 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
 
     /** Returns whether the file describes a cluster that needs more than open ports to serve clients. */
     private boolean mayServeLate() {
-        return !store.plan().roles().equals(Roles.NONE)
+        return !store.plan().roles().areNone()
                 || !store.definition().setup().isEmpty()
                 || !store.plan().failover().isZero();
     }

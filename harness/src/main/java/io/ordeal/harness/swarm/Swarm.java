@@ -141,7 +141,7 @@ public record Swarm(SortedSet<Setting> drawn) {
 
     /** Roles say how many nodes there are. */
     private static boolean hasRoles(TestPlan plan) {
-        return !plan.roles().equals(Roles.NONE);
+        return !plan.roles().areNone();
     }
 
     private static boolean isOwnSimulation(TestPlan settings) {

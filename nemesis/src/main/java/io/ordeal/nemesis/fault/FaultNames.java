@@ -24,7 +24,7 @@ public final class FaultNames {
                 .flatMap(role -> ofRole(fault, role, roles).stream())
                 .findFirst()
                 .or(() -> fault.namedNodes().stream()
-                        .flatMap(name -> (roles.equals(Roles.NONE)
+                        .flatMap(name -> (roles.areNone()
                                         ? ofEqualNode(name, nodes, membersChange)
                                         : ofName(fault, name, roles, membersChange))
                                 .stream())
@@ -50,7 +50,7 @@ public final class FaultNames {
             return Optional.of("names the role %s, but %s"
                     .formatted(
                             name,
-                            roles.equals(Roles.NONE) ? "the nodes have no roles" : "there are only " + roles.text()));
+                            roles.areNone() ? "the nodes have no roles" : "there are only " + roles.text()));
         }
         return ifSpared(fault, name, role.get().nodes().stream().allMatch(roles::isSpared));
     }

@@ -94,6 +94,11 @@ public record Roles(
         return all.stream().flatMap(role -> role.nodes().stream()).sorted().toList();
     }
 
+    /** Returns whether there are no roles, so that all nodes are equal. */
+    public boolean areNone() {
+        return all.isEmpty();
+    }
+
     public Optional<NodeRole> named(String role) {
         return all.stream().filter(each -> each.name().equals(role)).findFirst();
     }
