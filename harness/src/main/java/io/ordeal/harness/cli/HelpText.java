@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -24,6 +25,10 @@ final class HelpText {
     private static final int FEW_OPTIONS = 10;
 
     private record Group(String heading, List<String> options) {}
+
+    /** By command, the options that most users need. They come first, in this order. */
+    private static final Map<String, Group> MAIN_OPTIONS =
+            Map.of("test", group("Main options", "system workload faults time-limit cluster nodes seed runs"));
 
     private static final List<Group> GROUPS = List.of(
             group(
@@ -75,6 +80,13 @@ final class HelpText {
             return help.optionList();
         }
         var text = new StringBuilder();
+        Group main = MAIN_OPTIONS.get(help.commandSpec().name());
+        if (main != null) {
+            List<OptionSpec> options =
+                    main.options().stream().map(help.commandSpec()::findOption).toList();
+            rest.removeAll(options);
+            text.append(section(main.heading(), options, help));
+        }
         for (Group group : GROUPS) {
             List<OptionSpec> options = rest.stream()
                     .filter(option -> group.options().contains(option.longestName()))

@@ -43,6 +43,7 @@ import picocli.CommandLine.Option;
 /** Runs a test, or a series of tests. */
 @Command(
         name = "test",
+        abbreviateSynopsis = true,
         description = "Runs a workload on a cluster, injects faults, and checks what the clients saw.",
         footer = {
             "",
@@ -87,9 +88,10 @@ final class TestCommand extends Subcommand {
         }
     }
 
+    /** The transaction workloads, one for each consistency model, are named as one family. */
     private static final class WorkloadNames extends ArrayList<String> {
         WorkloadNames() {
-            super(Workloads.known().stream().map(Workload::name).toList());
+            super(Workloads.known().stream().map(Workload::name).map(name -> name.replaceFirst("^txn-.*", "txn-MODEL")).distinct().toList());
         }
     }
 
@@ -109,7 +111,8 @@ final class TestCommand extends Subcommand {
             completionCandidates = WorkloadNames.class,
             converter = WorkloadConverter.class,
             description =
-                    "Operations and checkers: ${COMPLETION-CANDIDATES}. A system supports only some of them. The workloads of a comma-separated list run together; with all, each seed chooses a mixture (default "
+                    "Operations and checkers: ${COMPLETION-CANDIDATES}. MODEL is the promised consistency model, such as serializable or"
+                            + " snapshot-isolation; 'check --help' lists them. A system supports only some of them. The workloads of a comma-separated list run together; with all, each seed chooses a mixture (default "
                             + TestPlan.DEFAULT_WORKLOAD + ", or what a store file without keys describes)")
     private String workload = TestPlan.DEFAULT_WORKLOAD;
 
