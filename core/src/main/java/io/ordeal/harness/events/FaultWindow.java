@@ -150,19 +150,10 @@ public record FaultWindow(
 
     /** Returns the same heal for all nodes; {@code start n3} and {@code resume n3} heal only some. */
     private static Fault forAll(NemesisEvent heal) {
-        return switch (heal.fault()) {
-            case Fault.Start _ -> new Fault.Start();
-            case Fault.Resume _ -> new Fault.Resume();
-            case Fault.Heal _, Fault.Disarm _, Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ -> heal.fault();
-            case Fault.Partition _,
-                    Fault.Kill _,
-                    Fault.Terminate _,
-                    Fault.Ambush _,
-                    Fault.CrashPointAmbush _,
-                    Fault.Pause _,
-                    Fault.Impair _ -> heal.fault();
-            case Fault.Disconnect _, Fault.SkewClocks _, Fault.FailDisks _, Fault.Gradual _ -> heal.fault();
-        };
+        if (heal.fault() instanceof Fault.Start) {
+            return new Fault.Start();
+        }
+        return heal.fault() instanceof Fault.Resume ? new Fault.Resume() : heal.fault();
     }
 
     /** @param pending healings that have not ended */

@@ -9,12 +9,14 @@ import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.ClockSkew;
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +37,25 @@ final class NodeFaults {
 
     private final TreeSet<NodeName> members;
 
-    /** Nodes with faults of their own, by the package of the fault: those that are down by {@code kill}, for example. No
-     * heal clears {@code damage}, since a node may notice it at any later time. */
-    private final TreeMap<String, TreeSet<NodeName>> harmed = new TreeMap<>();
+    /** What a node can suffer from. All but the last are named after the package of their faults. */
+    private enum Harm {
+        KILL,
+        PAUSE,
+        IMPAIR,
+        CLOCK,
+        DISK,
+        /** No heal clears it, since a node may notice it at any later time. */
+        DAMAGE,
+        UPGRADE,
+        DISK_BEING_INJECTED;
+
+        static Harm of(Fault fault) {
+            return valueOf(fault.packageName().toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /** Nodes with faults of their own. */
+    private final TreeMap<Harm, TreeSet<NodeName>> harmed = new TreeMap<>();
 
     /** Nodes that are being started, and were not killed again since. */
     private final TreeSet<NodeName> starting = new TreeSet<>();
@@ -78,15 +96,15 @@ final class NodeFaults {
         return new NemesisEvent(kill, FaultTargets.read(kill, node.value()), Optional.empty(), Optional.empty());
     }
 
-    private SortedSet<NodeName> harmed(String kind) {
+    private SortedSet<NodeName> harmed(Harm kind) {
         return harmed.computeIfAbsent(kind, _ -> new TreeSet<>());
     }
 
     /** Returns the nodes that are down or paused. */
     SortedSet<NodeName> stopped() {
-        var stopped = new TreeSet<>(harmed("kill"));
-        stopped.addAll(harmed("pause"));
-        stopped.addAll(harmed("upgrade"));
+        var stopped = new TreeSet<>(harmed(Harm.KILL));
+        stopped.addAll(harmed(Harm.PAUSE));
+        stopped.addAll(harmed(Harm.UPGRADE));
         return stopped;
     }
 
@@ -99,7 +117,7 @@ final class NodeFaults {
     boolean add(NemesisEvent event) {
         if (event.fault() instanceof Fault.FailDisks) {
             // A rollback takes seconds, and goes on though disks are repaired meanwhile.
-            SortedSet<NodeName> injecting = harmed("disk, being injected");
+            SortedSet<NodeName> injecting = harmed(Harm.DISK_BEING_INJECTED);
             var _ = event.ended() ? injecting.removeAll(event.nodes()) : injecting.addAll(event.nodes());
         }
         if (event.ended()) {
@@ -130,14 +148,15 @@ final class NodeFaults {
                     Fault.FailDisks _,
                     Fault.SkewClocks _,
                     Fault.Upgrade _ -> {
-                if (kind.equals("kill")) {
+                Harm harm = Harm.of(event.fault());
+                if (harm == Harm.KILL) {
                     starting.removeAll(event.nodes());
                 }
-                if (kind.equals("kill") || event.fault() instanceof Fault.FailDisks) {
+                if (harm == Harm.KILL || event.fault() instanceof Fault.FailDisks) {
                     // A process that is started again is not paused.
-                    harmed("pause").removeAll(event.nodes());
+                    harmed(Harm.PAUSE).removeAll(event.nodes());
                 }
-                harmed(kind).addAll(event.nodes());
+                harmed(harm).addAll(event.nodes());
             }
             case Fault.Heal _,
                     Fault.Disarm _,
@@ -159,7 +178,7 @@ final class NodeFaults {
         }
         switch (event.fault()) {
             case Fault.Start _ -> {
-                SortedSet<NodeName> killed = harmed("kill");
+                SortedSet<NodeName> killed = harmed(Harm.KILL);
                 event.started().stream().filter(starting::contains).forEach(node -> killed.remove(node));
                 starting.removeAll(event.nodes());
             }
@@ -171,14 +190,14 @@ final class NodeFaults {
             case Fault.Disarm _ -> disarmed(event);
             case Fault.Disconnect _ -> disconnecting.clear();
             case Fault.OfMembers change -> membersChanged(change, event);
-            case Fault.Upgrade _ -> harmed("upgrade").removeAll(event.started());
+            case Fault.Upgrade _ -> harmed(Harm.UPGRADE).removeAll(event.started());
             case Fault.FinishUpgrade _ -> {
-                harmed("upgrade").clear();
+                harmed(Harm.UPGRADE).clear();
                 pending.remove("upgrade");
             }
             case Fault.Resume _ -> resumed(event);
             case Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ ->
-                harmed(event.fault().packageName()).clear();
+                harmed(Harm.of(event.fault())).clear();
             case Fault.Kill _,
                     Fault.Terminate _,
                     Fault.Pause _,
@@ -194,21 +213,21 @@ final class NodeFaults {
     /** A schedule may resume only some of the paused nodes. */
     private void resumed(NemesisEvent event) {
         boolean isForAll = event.fault().equals(new Fault.Resume());
-        harmed("pause").removeIf(node -> isForAll || event.nodes().contains(node));
+        harmed(Harm.PAUSE).removeIf(node -> isForAll || event.nodes().contains(node));
     }
 
     /** The victim of an ambush was started again, so that it is not paused any more. */
     private void disarmed(NemesisEvent event) {
         pending.remove("ambush");
         event.evidence()
-                .map(evidence -> evidence.facts().get("victim"))
-                .ifPresent(victim -> harmed("pause").remove(new NodeName(victim.toString())));
+                .map(evidence -> evidence.facts().get(FaultEvidence.VICTIM))
+                .ifPresent(victim -> harmed(Harm.PAUSE).remove(new NodeName(victim.toString())));
     }
 
     /** After a change that failed, a node may still be about to join or to leave. */
     private void membersChanged(Fault.OfMembers change, NemesisEvent event) {
         String after = event.evidence()
-                .map(evidence -> evidence.facts().get("after"))
+                .map(evidence -> evidence.facts().get(FaultEvidence.MEMBERS_AFTER))
                 .map(String::valueOf)
                 .orElse("");
         boolean known = Stream.of(after.split(" ", -1)).allMatch(this::isName);
@@ -250,7 +269,7 @@ final class NodeFaults {
     /** Returns whether some node is connected to a majority of nodes that have no fault, apart from wrong clocks. */
     boolean hasConnectedMajority() {
         SortedSet<NodeName> able = new TreeSet<>(members);
-        harmed.forEach((kind, nodes) -> able.removeIf(node -> !kind.equals("clock") && nodes.contains(node)));
+        harmed.forEach((kind, nodes) -> able.removeIf(node -> kind != Harm.CLOCK && nodes.contains(node)));
         return able.stream().anyMatch(node -> quorum.isMet(connectedTo(node, able), members));
     }
 

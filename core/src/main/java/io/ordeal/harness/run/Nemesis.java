@@ -376,22 +376,7 @@ final class Nemesis {
 
     /** Returns what to do when a fault has been injected. After a start of nodes the next fault does not wait. */
     private Runnable release(Fault fault) {
-        boolean starts = switch (fault) {
-            case Fault.Start _ -> true;
-            case Fault.FailDisks(var _, DiskFault disk) ->
-                switch (disk) {
-                    case DiskFault.Rollback _ -> true;
-                    case DiskFault.Damage _, DiskFault.Lasting _ -> false;
-                };
-            case Fault.Partition _,
-                    Fault.Kill _,
-                    Fault.Terminate _,
-                    Fault.Ambush _,
-                    Fault.CrashPointAmbush _,
-                    Fault.Pause _ -> false;
-            case Fault.Impair _, Fault.Disconnect _, Fault.SkewClocks _, Fault.Gradual _, Fault.Heal _ -> false;
-            case Fault.Disarm _, Fault.Resume _, Fault.Calm _, Fault.ResetClocks _, Fault.RepairDisks _ -> false;
-        };
+        boolean starts = fault instanceof Fault.Start || fault instanceof Fault.FailDisks(var _, DiskFault.Rollback _);
         if (!starts) {
             return queue(fault)::next;
         }

@@ -111,7 +111,7 @@ final class EventAmbush {
         synchronized void begin(ContainerNode node, String at, String to) {
             over = occasion != Occasion.OLD_LEADER;
             victim = Optional.of(node.name());
-            facts.put("victim", node.name().value());
+            facts.put(FaultEvidence.VICTIM, node.name().value());
             facts.put("at", at);
             Thread.startVirtualThread(() -> strike(node, to));
         }

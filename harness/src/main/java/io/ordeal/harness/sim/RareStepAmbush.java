@@ -3,6 +3,7 @@ package io.ordeal.harness.sim;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.nemesis.cluster.Timeline;
+import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.server.raft.Effect;
@@ -150,7 +151,7 @@ final class RareStepAmbush {
                 .filter(host -> host.equals(node) || (harm.kind() == Kind.KILL_ALL && host.isUp()))
                 .forEach(victim -> harm.starts().put(victim, victim.starts()));
         harms.add(harm);
-        facts.put("victim", node.name().value());
+        facts.put(FaultEvidence.VICTIM, node.name().value());
         facts.put("at", step.stream().map(Class::getSimpleName).collect(joining(" ")));
         facts.put("done", begin(harm));
         facts.put("strikes", ++strikes);

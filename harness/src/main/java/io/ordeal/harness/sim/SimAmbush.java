@@ -142,7 +142,7 @@ final class SimAmbush {
             return;
         }
         ambush.victim = Optional.of(node.name());
-        ambush.facts.put("victim", node.name().value());
+        ambush.facts.put(FaultEvidence.VICTIM, node.name().value());
         ambush.facts.put("at", at);
         ambush.facts.put(
                 "done",

@@ -22,11 +22,17 @@ public record FaultEvidence(
     /** Name of the fact for how long the injection took. */
     public static final String MILLIS = "millis";
 
+    /** Name of the fact for the node that an ambush has harmed. */
+    public static final String VICTIM = "victim";
+
+    /** Name of the fact for the members after a change, with spaces between them. */
+    public static final String MEMBERS_AFTER = "after";
+
     private static final String ERROR = "error";
 
     /** The facts that programs read. A node may have one of these names. */
     private static final List<String> READ =
-            List.of(MILLIS, ERROR, "after", "victim", "strikes", "problem", "unrestored");
+            List.of(MILLIS, ERROR, MEMBERS_AFTER, VICTIM, "strikes", "problem", "unrestored");
 
     public FaultEvidence {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
