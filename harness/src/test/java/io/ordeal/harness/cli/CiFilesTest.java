@@ -1,7 +1,6 @@
 package io.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ordeal.harness.suite.Shard;
 import java.io.IOException;
@@ -17,7 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
 import picocli.CommandLine.ParseResult;
 
 /** The files for CI servers in the manual: their syntax, and the commands in them. */
@@ -31,6 +32,12 @@ class CiFilesTest {
         }
     }
 
+    private static Object read(Path file) throws IOException {
+        var options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        return new Yaml(new SafeConstructor(options)).load(Files.readString(file));
+    }
+
     /** Returns all texts in a file. */
     private static List<String> texts(Object node) {
         return switch (node) {
@@ -38,14 +45,14 @@ class CiFilesTest {
                 map.values().stream().flatMap(each -> texts(each).stream()).toList();
             case List<?> list ->
                 list.stream().flatMap(each -> texts(each).stream()).toList();
-            default -> List.of(node.toString());
+            case null, default -> List.of(String.valueOf(node));
         };
     }
 
     /** Returns the commands of Ordeal in a file as the shell of shard {@code index} of {@code count} sees them. */
     private static List<ParseResult> commands(Path file, int index, int count) throws IOException {
         var commands = new ArrayList<ParseResult>();
-        for (String text : texts(SimpleYaml.read(Files.readString(file)))) {
+        for (String text : texts(read(file))) {
             for (String line : text.replaceAll("\\\\\n *", "").split("\n", -1)) {
                 if (line.matches("(exec )?ordeal .*")) {
                     String command = substituted(line, index, count).replaceFirst("^(exec )?ordeal ", "");
@@ -114,48 +121,12 @@ class CiFilesTest {
     /** GitLab merges an included file into the pipeline of the user, which has its own stages and defaults. */
     @Test
     void gitLabJobsDoNotDependOnThePipelineThatIncludesThem() throws IOException {
-        var jobs = (Map<?, ?>) SimpleYaml.read(Files.readString(FOLDER.resolve("gitlab-ci.yml")));
+        var jobs = (Map<?, ?>) read(FOLDER.resolve("gitlab-ci.yml"));
         assertThat(jobs).hasSize(2).allSatisfy((name, value) -> {
             var job = (Map<?, ?>) value;
             assertThat(job.get("needs")).as("needs of %s", name).isNotNull();
             assertThat(job.get("inherit")).as("inherit of %s", name).isEqualTo(Map.of("default", List.of("tags")));
         });
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "a: 1\na: 2",
-                "a: b: c",
-                "a: 1\n   b: 2",
-                "a:\n  - b\n c: 1",
-                "a: {b: 1}",
-                "a: *b",
-                "a:\tb",
-                "a: 1\nb",
-                "a: \"b",
-                "a: b #c\n d",
-                "- a\nb: 1"
-            })
-    void mistakesInYamlAreReported(String text) {
-        assertThatThrownBy(() -> SimpleYaml.read(text))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("line ");
-    }
-
-    @Test
-    void yamlIsReadByItsRules() {
-        assertThat(SimpleYaml.read("""
-                # comment
-                a:
-                  - b: 1
-                    c: [x, "y"]
-                  - plain text
-                d: >-
-                  one
-                  # two
-                e:
-                """)).hasToString("{a=[{b=1, c=[x, y]}, plain text], d=one # two, e=}");
     }
 
     /** GitLab does not merge the stages of an included file with those of the pipeline. */
