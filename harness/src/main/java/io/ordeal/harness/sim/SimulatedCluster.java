@@ -11,6 +11,7 @@ import io.ordeal.harness.sim.invariant.WatchInvariant;
 import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Shortcut;
 import io.ordeal.nemesis.cluster.Timeline;
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.fault.Fault;

@@ -1,8 +1,8 @@
 package io.ordeal.harness.run;
 
-import io.ordeal.harness.sim.VirtualTimeline;
 import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Timeline;
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import io.ordeal.nemesis.cluster.Wire;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import io.ordeal.nemesis.cluster.Wire.Reply;

@@ -3,8 +3,8 @@ package io.ordeal.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.real.RealTimeline;
-import io.ordeal.harness.sim.VirtualTimeline;
 import io.ordeal.nemesis.cluster.Timeline;
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package io.ordeal.harness.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import io.ordeal.nemesis.fault.ClockOffset;
 import io.ordeal.nemesis.fault.ClockSkew;
 import java.time.Duration;

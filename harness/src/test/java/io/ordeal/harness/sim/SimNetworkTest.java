@@ -3,6 +3,7 @@ package io.ordeal.harness.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.Grudge;
 import io.ordeal.nemesis.fault.Impairment;

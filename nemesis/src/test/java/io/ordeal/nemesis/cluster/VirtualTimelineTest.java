@@ -1,9 +1,8 @@
-package io.ordeal.harness.sim;
+package io.ordeal.nemesis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ordeal.nemesis.cluster.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

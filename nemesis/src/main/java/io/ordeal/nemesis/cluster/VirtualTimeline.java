@@ -1,6 +1,5 @@
-package io.ordeal.harness.sim;
+package io.ordeal.nemesis.cluster;
 
-import io.ordeal.nemesis.cluster.Timeline;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
