@@ -47,6 +47,20 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of harness use these, too. A test jar would be missing in builds that skip the tests. -->
+            <id>add-shared-test-sources</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/test/shared</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Plans and reports name the commit. Without a .git folder there is no such file, and the commit is unknown. -->

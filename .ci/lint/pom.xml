@@ -255,6 +255,7 @@
                 <root>${root}/core/src/main/java</root>
                 <root>${root}/core/src/main/released</root>
                 <root>${root}/core/src/test/java</root>
+                <root>${root}/core/src/test/shared</root>
                 <root>${root}/harness/src/main/java</root>
                 <root>${root}/harness/src/test/java</root>
                 <root>${root}/lab/src/main/java</root>
@@ -347,6 +348,7 @@
                     <root>${root}/${ordeal.module}/src/main/java</root>
                     <root>${root}/${ordeal.module}/src/main/released</root>
                     <root>${root}/${ordeal.module}/src/test/java</root>
+                    <root>${root}/${ordeal.module}/src/test/shared</root>
                   </compileSourceRoots>
                   <compilerArgs combine.children="append">
                     <arg>-implicit:none</arg>
