@@ -79,8 +79,8 @@ public record ComposedNodes(
                 RoleFields.apply(file, grouped),
                 project,
                 data(file, project, grouped),
-                NodeProgram.portField(file).port(),
-                NodeProgram.peer(file));
+                NodeDefinition.portField(file).port(),
+                NodeDefinition.peer(file));
     }
 
     /** Makes one role of the services that an entry of {@code roles} lists. */
@@ -123,7 +123,7 @@ public record ComposedNodes(
         for (ComposeService service : project.services()) {
             if (!Collections.disjoint(
                     NodeRole.of(service.name(), service.replicas()).nodes(), nodes)) {
-                folders.put(service.name(), NodeProgram.folder(field));
+                folders.put(service.name(), NodeDefinition.folder(field));
             }
         }
     }

@@ -14,11 +14,11 @@ final class DefinedStore implements SystemUnderTest.OtherImage {
 
     private final String name;
     private final StoreDefinition definition;
-    private final NodeProgram program;
+    private final NodeDefinition program;
     private final List<ImageSource> images;
 
     /** @param name path of the file */
-    DefinedStore(String name, StoreDefinition definition, NodeProgram program, List<ImageSource> images) {
+    DefinedStore(String name, StoreDefinition definition, NodeDefinition program, List<ImageSource> images) {
         this.name = name;
         this.definition = definition;
         this.program = program;

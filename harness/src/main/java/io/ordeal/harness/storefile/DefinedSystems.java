@@ -61,7 +61,7 @@ final class DefinedSystems {
         };
     }
 
-    private static List<ImageSource> sources(TestPlan plan, Stream<NodeProgram> programs) {
+    private static List<ImageSource> sources(TestPlan plan, Stream<NodeDefinition> programs) {
         return programs.flatMap(program -> program.versions().stream())
                 .map(image -> image.isFolder() ? folder(plan, image.name()) : new ImageSource.Named(image.name()))
                 .toList();
@@ -104,7 +104,7 @@ final class DefinedSystems {
         List<Service> services = IntStream.range(0, roles.size())
                 .mapToObj(index -> {
                     NodeRole role = roles.get(index);
-                    NodeProgram program = own.program(role.nodes().getFirst());
+                    NodeDefinition program = own.program(role.nodes().getFirst());
                     List<ImageSource> image =
                             images.isEmpty() ? images : List.of(image(plan, images, roles.size(), index));
                     return new Service(

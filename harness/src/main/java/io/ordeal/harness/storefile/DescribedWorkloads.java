@@ -24,7 +24,7 @@ final class DescribedWorkloads {
      */
     static List<Workload> all(StoreAccess access, int nodes) {
         return Stream.of(DataKind.values())
-                .filter(kind -> kind == DataKind.KEYS || !(access instanceof ClientProgram))
+                .filter(kind -> kind == DataKind.KEYS || !(access instanceof ClientCommandLine))
                 .map(kind -> fitted(access, kind.weakest()))
                 .filter(part -> DataKind.operationsOf(part).stream()
                         .allMatch(each -> access.lack(each).isEmpty()))
@@ -55,7 +55,7 @@ final class DescribedWorkloads {
 
     private static void require(TestPlan plan, StoreAccess access, Workload part) {
         List<StoreOperation> operations = DataKind.operationsOf(part);
-        if (operations.isEmpty() && !(access instanceof ClientProgram)) {
+        if (operations.isEmpty() && !(access instanceof ClientCommandLine)) {
             throw new InvalidPlanException(
                     "%s cannot describe the operations of --workload %s; set `api:` if the store has the API of etcd, or write a `client:` program that performs them"
                             .formatted(plan.system(), part.name()));

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param count their number; empty if the file leaves it to the plan
  */
-public record EqualNodes(NodeProgram program, Optional<Integer> count) implements NodeLayout {
+public record EqualNodes(NodeDefinition program, Optional<Integer> count) implements NodeLayout {
 
     static EqualNodes parse(YamlFields fields) {
         fields.refuse(
@@ -23,7 +23,7 @@ public record EqualNodes(NodeProgram program, Optional<Integer> count) implement
                             + "; to simulate a Java store, use the field java instead");
         }
         return new EqualNodes(
-                NodeProgram.parse(fields, Placeholders.OF_CLUSTER, NodeProgram.portField(fields)),
+                NodeDefinition.parse(fields, Placeholders.OF_CLUSTER, NodeDefinition.portField(fields)),
                 fields.find("nodes").map(RoleFields::count));
     }
 

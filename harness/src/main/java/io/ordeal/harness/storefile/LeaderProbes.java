@@ -43,7 +43,7 @@ final class LeaderProbes implements LeaderObserver.Question, AutoCloseable {
     private final RunningStore store;
     private final LeaderSign sign;
     private final Optional<Driver> driver;
-    private final Map<NodeName, KeptClient<ProgramClient>> programs = new ConcurrentSkipListMap<>();
+    private final Map<NodeName, KeptClient<CommandClient>> programs = new ConcurrentSkipListMap<>();
 
     /** The last answer of each node, for messages. */
     private final Map<NodeName, String> answers = new ConcurrentSkipListMap<>();
@@ -143,19 +143,19 @@ final class LeaderProbes implements LeaderObserver.Question, AutoCloseable {
 
     /** A program that has lost its connection since the last question gets a successor at once. */
     private JsonNode askProgram(NodeName node) throws Exception {
-        KeptClient<ProgramClient> program =
+        KeptClient<CommandClient> program =
                 programs.computeIfAbsent(node, _ -> new KeptClient<>(() -> store.startProgram(node)));
         if (isClosed) {
             program.close();
         }
         boolean wasOpen = program.isOpen();
         try {
-            return program.use(PROGRAM, ProgramClient::leader);
+            return program.use(PROGRAM, CommandClient::leader);
         } catch (IOException e) {
             if (!wasOpen) {
                 throw e;
             }
-            return program.use(PROGRAM, ProgramClient::leader);
+            return program.use(PROGRAM, CommandClient::leader);
         }
     }
 

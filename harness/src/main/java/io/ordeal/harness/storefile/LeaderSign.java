@@ -93,7 +93,7 @@ public record LeaderSign(int line, Question question, NodeChoice role) {
     }
 
     private static ByClient byClient(YamlValue field, StoreAccess access) {
-        if (!(access instanceof ClientProgram)) {
+        if (!(access instanceof ClientCommandLine)) {
             throw field.problem("there is no client program to ask; add `client:`, or find the leader in another way");
         }
         return new ByClient();

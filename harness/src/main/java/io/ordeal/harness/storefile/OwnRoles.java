@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param programs by role
  * @param withOwnPort the roles that name a port themselves
  */
-public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, List<String> withOwnPort)
+public record OwnRoles(Roles roles, SortedMap<String, NodeDefinition> programs, List<String> withOwnPort)
         implements NodeLayout {
 
     private static final List<String> FIELDS =
@@ -32,7 +32,7 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, Lis
         Roles roles = RoleFields.apply(file, plainRoles(field, entries));
         List<String> placeholders = Placeholders.names(roles);
         String serving = roles.roleOf(roles.serving().getFirst()).orElseThrow().name();
-        var programs = new TreeMap<String, NodeProgram>();
+        var programs = new TreeMap<String, NodeDefinition>();
         var withOwnPort = new ArrayList<String>();
         entries.forEach((name, entry) -> {
             YamlFields fields = withDefaults(entry, file);
@@ -40,7 +40,7 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, Lis
             YamlFields withPort = serves || fields.find("port").isPresent()
                     ? fields
                     : withDefaults(Objects.requireNonNull(entries.get(serving)), file);
-            programs.put(name, NodeProgram.parse(fields, placeholders, NodeProgram.portField(withPort)));
+            programs.put(name, NodeDefinition.parse(fields, placeholders, NodeDefinition.portField(withPort)));
             entry.fields().find("port").ifPresent(_ -> withOwnPort.add(name));
         });
         var parsed = new OwnRoles(roles, programs, withOwnPort);
@@ -90,12 +90,12 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeProgram> programs, Lis
                 .getKey();
     }
 
-    private boolean all(Predicate<NodeProgram> holds) {
+    private boolean all(Predicate<NodeDefinition> holds) {
         return programs.values().stream().allMatch(holds);
     }
 
     /** Returns what a node runs. */
-    public NodeProgram program(NodeName node) {
+    public NodeDefinition program(NodeName node) {
         return roles.roleOf(node)
                 .flatMap(role -> Optional.ofNullable(programs.get(role.name())))
                 .orElseThrow(() -> new IllegalArgumentException("there is no node " + node));

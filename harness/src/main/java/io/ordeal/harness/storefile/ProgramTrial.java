@@ -45,11 +45,11 @@ final class ProgramTrial {
 
     /** A program that has failed is replaced, since its connection may be broken. */
     private static Optional<Setback> perform(
-            NodeName node, KeptClient<ProgramClient> program, Workload part, TrialStep step, String key) {
+            NodeName node, KeptClient<CommandClient> program, Workload part, TrialStep step, String key) {
         Op op = step.on(key);
         try {
             program.use(LIMIT, client -> {
-                Result result = new ProgramClient.Calls(part).perform(client, op);
+                Result result = new CommandClient.Calls(part).perform(client, op);
                 if (result.outcome() != Outcome.OK) {
                     throw new IOException(result.error().orElse("no reason"));
                 }

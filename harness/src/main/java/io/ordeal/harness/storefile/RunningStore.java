@@ -68,8 +68,8 @@ record RunningStore(TestPlan plan, StoreDefinition definition, HttpCluster clust
     }
 
     /** Starts the client program for a node, and waits until it is connected. */
-    ProgramClient startProgram(NodeName node) throws IOException {
-        return new ProgramClient(folder(plan), ofClient(node).words(((ClientProgram) definition.access()).command()));
+    CommandClient startProgram(NodeName node) throws IOException {
+        return new CommandClient(folder(plan), ofClient(node).words(((ClientCommandLine) definition.access()).command()));
     }
 
     /** Returns the folder of the file that describes the store. A run may have been made elsewhere. */

@@ -46,7 +46,7 @@ record SimulatedStore(Cluster inner, ProgramNodes programs, NodeLayout layout, P
 
     private static Program program(TestPlan plan, NodeLayout layout, Launch launch) {
         NodeName node = launch.self().name();
-        NodeProgram described =
+        NodeDefinition described =
                 layout instanceof OwnRoles roles ? roles.program(node) : ((EqualNodes) layout).program();
         Program program = described
                 .java()

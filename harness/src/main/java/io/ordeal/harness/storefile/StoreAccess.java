@@ -4,7 +4,7 @@ import io.ordeal.harness.workload.StoreOperation;
 import java.util.Optional;
 
 /** How clients use a store that a user describes. */
-public sealed interface StoreAccess permits Requests, Database, ClientProgram, BuiltInApi {
+public sealed interface StoreAccess permits Requests, Database, ClientCommandLine, BuiltInApi {
 
     /** Returns what to add to the file, so that clients can perform an operation; empty if they can. */
     default Optional<String> lack(StoreOperation operation) {

@@ -139,15 +139,15 @@ public record StoreDefinition(
         Optional<YamlValue> api = fields.find("api");
         if (api.isPresent()) {
             String why = "`api:` already defines all operations; remove this field or `api:`";
-            fields.refuse(why, ClientProgram.NEVER);
+            fields.refuse(why, ClientCommandLine.NEVER);
             fields.refuse(why, List.of("cas", "client", "jdbc"));
             return BuiltInApi.parse(api.get());
         }
         Optional<YamlValue> client = fields.find("client");
         if (client.isPresent()) {
             fields.refuse(
-                    "`client:` already performs all operations; remove this field or `client:`", ClientProgram.NEVER);
-            return ClientProgram.parse(fields, CommandWords.parse(client.get(), Placeholders.OF_CLUSTER));
+                    "`client:` already performs all operations; remove this field or `client:`", ClientCommandLine.NEVER);
+            return ClientCommandLine.parse(fields, CommandWords.parse(client.get(), Placeholders.OF_CLUSTER));
         }
         if (fields.find("jdbc").isPresent()) {
             fields.refuse(

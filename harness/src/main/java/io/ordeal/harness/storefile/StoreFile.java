@@ -127,7 +127,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
                             "%s: %s: `run:` cannot be simulated, since a simulated node runs no commands; use a request or SQL, or --cluster docker"
                                     .formatted(plan.system(), place));
                 });
-        if (definition.access() instanceof ClientProgram) {
+        if (definition.access() instanceof ClientCommandLine) {
             throw new InvalidPlanException(
                     "%s: a client program cannot be simulated; use --cluster docker, or a JUnit test"
                             .formatted(plan.system()));
@@ -180,7 +180,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
     @Override
     public Optional<ForkedRun> fork(TestPlan plan, BooleanSupplier interrupt) {
         return isSimulated(plan) && !ProgramSimulation.isRunning()
-                ? Optional.of(new ProgramRun(plan, interrupt))
+                ? Optional.of(new WorkerRun(plan, interrupt))
                 : Optional.empty();
     }
 

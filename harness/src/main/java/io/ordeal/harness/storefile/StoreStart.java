@@ -59,7 +59,7 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
         return switch (store.definition().access()) {
             case Requests requests -> withRequests(requests, afterClose);
             case Database database -> clients.open(database);
-            case ClientProgram program -> {
+            case ClientCommandLine program -> {
                 requireProgram(program);
                 if (mayServeLate()) {
                     ProgramTrial.perform(store, workload);
@@ -77,7 +77,7 @@ record StoreStart(RunningStore store, Workload workload, Consumer<String> progre
     }
 
     /** No wait helps if the program is missing. */
-    private void requireProgram(ClientProgram program) {
+    private void requireProgram(ClientCommandLine program) {
         String name = store.ofClient(store.serving().getFirst()).words(program.command()).stream()
                 .findFirst()
                 .orElse("");

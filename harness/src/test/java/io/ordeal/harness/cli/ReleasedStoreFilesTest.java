@@ -7,7 +7,7 @@ import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.etcd.EtcdApi;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.storefile.BuiltInApi;
-import io.ordeal.harness.storefile.ClientProgram;
+import io.ordeal.harness.storefile.ClientCommandLine;
 import io.ordeal.harness.storefile.Database;
 import io.ordeal.harness.storefile.EqualNodes;
 import io.ordeal.harness.storefile.LeaderSign;
@@ -84,7 +84,7 @@ class ReleasedStoreFilesTest {
         var program = ((EqualNodes) store.nodes()).program();
         assertThat(program.versions()).containsExactly(new NodeImage("shop:1", false), new NodeImage(".", true));
         assertThat(program.canDowngrade()).isFalse();
-        var client = (ClientProgram) store.access();
+        var client = (ClientCommandLine) store.access();
         assertThat(client.command())
                 .extracting(Template::text)
                 .containsExactly("python3", "client.py", "$host", "$port", "$node", "$number");

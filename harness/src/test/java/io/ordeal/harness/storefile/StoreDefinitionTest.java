@@ -36,7 +36,7 @@ class StoreDefinitionTest {
                 .toList();
     }
 
-    private static NodeProgram program(StoreDefinition store) {
+    private static NodeDefinition program(StoreDefinition store) {
         return ((EqualNodes) store.nodes()).program();
     }
 
@@ -73,7 +73,7 @@ class StoreDefinitionTest {
     void clientPerformsAllOperations() {
         String program = "image: shop:1\nport: 80\nclient: client.sh $host $port\n";
         StoreDefinition store = StoreDefinition.parse(program);
-        assertThat(((ClientProgram) store.access()).command())
+        assertThat(((ClientCommandLine) store.access()).command())
                 .extracting(Template::text)
                 .containsExactly("client.sh", "$host", "$port");
         assertThat(store.ready()).isEmpty();
@@ -95,9 +95,9 @@ class StoreDefinitionTest {
     @Test
     void clientComparesAndSetsIfTheFileSaysSo() {
         String program = "image: shop:1\nport: 80\nclient: client.sh\n";
-        assertThat(((ClientProgram) StoreDefinition.parse(program).access()).swaps())
+        assertThat(((ClientCommandLine) StoreDefinition.parse(program).access()).swaps())
                 .isFalse();
-        assertThat(((ClientProgram)
+        assertThat(((ClientCommandLine)
                                 StoreDefinition.parse(program + "cas: true\n").access())
                         .swaps())
                 .isTrue();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * with a line: {@code {"ok":5}} with the result, {@code {"fail":"why"}} if the operation has certainly had no effect, and {@code {"info":"why"}} if that is not
  * known.
  */
-final class ProgramClient implements AutoCloseable {
+final class CommandClient implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -53,7 +53,7 @@ final class ProgramClient implements AutoCloseable {
      * @param command its first word is the name of the program
      * @throws IOException if it ends before that
      */
-    public ProgramClient(Path folder, List<String> command) throws IOException {
+    public CommandClient(Path folder, List<String> command) throws IOException {
         this.process = new ProcessBuilder(command).directory(folder.toFile()).start();
         this.operations = process.outputWriter(StandardCharsets.UTF_8);
         this.reader = Thread.ofPlatform().daemon().unstarted(this::read);
@@ -161,7 +161,7 @@ final class ProgramClient implements AutoCloseable {
      * @param names returns the name of the node that a program means by a name or an address
      */
     public record Calls(Workload workload, UnaryOperator<String> names)
-            implements BlockingClients.Calls<ProgramClient> {
+            implements BlockingClients.Calls<CommandClient> {
 
         private static final Set<String> READS = Set.of("read", "poll");
 
@@ -170,12 +170,12 @@ final class ProgramClient implements AutoCloseable {
         }
 
         @Override
-        public Optional<String> answeredBy(ProgramClient client) {
+        public Optional<String> answeredBy(CommandClient client) {
             return client.answeredBy.map(names);
         }
 
         @Override
-        public Result perform(ProgramClient client, Op op) throws IOException {
+        public Result perform(CommandClient client, Op op) throws IOException {
             client.answeredBy = Optional.empty();
             var operation = DescribedWorkloads.find(workload, op);
             client.unasked().ifPresent(line -> new ProgramAnswer(op, operation, line).refuseUnasked());

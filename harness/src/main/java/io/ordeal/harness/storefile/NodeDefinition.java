@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * @param port on which a node serves clients
  * @param peer how {@code $others} and {@code $all} name a node
  */
-public record NodeProgram(
+public record NodeDefinition(
         List<NodeImage> versions,
         boolean canDowngrade,
         Optional<JavaProgram> java,
@@ -30,8 +30,8 @@ public record NodeProgram(
      * @param placeholders those that commands may have
      * @param port the field with the port
      */
-    static NodeProgram parse(YamlFields fields, List<String> placeholders, YamlValue port) {
-        return new NodeProgram(
+    static NodeDefinition parse(YamlFields fields, List<String> placeholders, YamlValue port) {
+        return new NodeDefinition(
                 NodeImage.parse(fields),
                 fields.flag("downgrades", "can a node return to an earlier version?", true),
                 fields.find("java").map(java -> JavaProgram.parse(java, placeholders)),
@@ -39,7 +39,7 @@ public record NodeProgram(
                         .map(value -> CommandWords.parse(value, placeholders))
                         .orElse(List.of()),
                 fields.templates("environment", placeholders),
-                fields.find("data").map(NodeProgram::folder),
+                fields.find("data").map(NodeDefinition::folder),
                 port.port(),
                 peer(fields));
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param swaps whether it can compare and set
  * @param breaks whether it can free a lock, whichever client holds it
  */
-public record ClientProgram(List<Template> command, boolean swaps, boolean breaks) implements StoreAccess {
+public record ClientCommandLine(List<Template> command, boolean swaps, boolean breaks) implements StoreAccess {
 
     /** Fields that no program needs. */
     static final List<String> NEVER = Stream.of(
@@ -20,13 +20,13 @@ public record ClientProgram(List<Template> command, boolean swaps, boolean break
             .flatMap(each -> each)
             .toList();
 
-    public ClientProgram(List<Template> command, boolean swaps) {
+    public ClientCommandLine(List<Template> command, boolean swaps) {
         this(command, swaps, false);
     }
 
-    static ClientProgram parse(YamlFields fields, List<Template> command) {
+    static ClientCommandLine parse(YamlFields fields, List<Template> command) {
         String question = "does the client, which performs all operations, also compare and set?";
-        return new ClientProgram(
+        return new ClientCommandLine(
                 command,
                 fields.flag("cas", question, false),
                 fields.flag("break", "can the client free a lock, whichever client holds it?", false));

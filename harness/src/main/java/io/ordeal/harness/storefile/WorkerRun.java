@@ -28,13 +28,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A run whose nodes are Java programs of a user. A {@link WorkerJvm} performs it, and is kept until this is closed. */
-final class ProgramRun implements ForkedRun {
+final class WorkerRun implements ForkedRun {
 
     private final TestPlan plan;
     private final BooleanSupplier interrupt;
     private @Nullable WorkerJvm worker;
 
-    ProgramRun(TestPlan plan, BooleanSupplier interrupt) {
+    WorkerRun(TestPlan plan, BooleanSupplier interrupt) {
         this.plan = plan;
         this.interrupt = interrupt;
     }
@@ -85,7 +85,7 @@ final class ProgramRun implements ForkedRun {
         }
         try {
             return Investigation.repeat(this::record, plan.seed(), worker, lastRecording(worker))
-                    .flatMap(ProgramRun::note);
+                    .flatMap(WorkerRun::note);
         } catch (IOException e) {
             return interrupt.getAsBoolean() ? Optional.empty() : note("A second run failed: " + e.getMessage());
         }

@@ -27,17 +27,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
-class ProgramClientTest {
+class CommandClientTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final ProgramClient.Calls calls = new ProgramClient.Calls(new RegisterWorkload(true));
+    private final CommandClient.Calls calls = new CommandClient.Calls(new RegisterWorkload(true));
 
     /** @param answers the lines that a program writes whatever it reads, after the first */
-    private static ProgramClient program(String... answers) throws IOException {
+    private static CommandClient program(String... answers) throws IOException {
         String script =
                 "echo connected; for answer in \"$@\"; do read -r line; echo \"$answer\"; done; echo \"no $line\" >&2";
-        return new ProgramClient(
+        return new CommandClient(
                 Path.of("."),
                 Stream.concat(Stream.of("sh", "-c", script, "sh"), Arrays.stream(answers))
                         .toList());
@@ -60,7 +60,7 @@ class ProgramClientTest {
 
     @Test
     void answerIsTheResult() throws IOException {
-        try (ProgramClient client = program("{\"ok\":[1,\"a\"]}", "{\"fail\":\"taken\"}", "{\"info\":\"reset\"}")) {
+        try (CommandClient client = program("{\"ok\":[1,\"a\"]}", "{\"fail\":\"taken\"}", "{\"info\":\"reset\"}")) {
             assertThat(calls.perform(client, op("read", null))).isEqualTo(Result.ok(List.of("r1", List.of(1L, "a"))));
             assertThat(calls.perform(client, op("write", 5L))).isEqualTo(Result.fail(List.of("r1", 5L), "taken"));
             assertThat(calls.perform(client, op("write", 6L))).isEqualTo(Result.info(List.of("r1", 6L), "reset"));
@@ -69,7 +69,7 @@ class ProgramClientTest {
 
     @Test
     void changeCompletesWithItsOwnValue() throws IOException {
-        try (ProgramClient client = program("{\"ok\":true}")) {
+        try (CommandClient client = program("{\"ok\":true}")) {
             assertThat(calls.perform(client, op("cas", List.of(5L, 6L))))
                     .isEqualTo(Result.ok(List.of("r1", List.of(5L, 6L))));
         }
@@ -78,7 +78,7 @@ class ProgramClientTest {
     @Test
     void transactionsHaveNoKey() throws IOException {
         List<?> steps = List.of(Arrays.asList("r", "t0", null));
-        try (ProgramClient client = program("{\"ok\":[[\"r\",\"t0\",[7]]]}")) {
+        try (CommandClient client = program("{\"ok\":[[\"r\",\"t0\",[7]]]}")) {
             assertThat(calls.perform(client, new Op(0, 0, "txn", steps)))
                     .isEqualTo(Result.ok(List.of(List.of("r", "t0", List.of(7L)))));
         }
@@ -86,7 +86,7 @@ class ProgramClientTest {
 
     @Test
     void anotherLineIsNoAnswer() throws IOException {
-        try (ProgramClient client = program("{\"value\":5}")) {
+        try (CommandClient client = program("{\"value\":5}")) {
             assertThatThrownBy(() -> calls.perform(client, op("read", null)))
                     .hasMessage("not an answer with ok, fail or info: {\"value\":5}");
         }
@@ -94,7 +94,7 @@ class ProgramClientTest {
 
     @Test
     void secondAnswerIsNotTakenForThatOfTheNextOperation() throws Exception {
-        try (ProgramClient client = program("{\"fail\":\"taken\"}\n{\"ok\":null}")) {
+        try (CommandClient client = program("{\"fail\":\"taken\"}\n{\"ok\":null}")) {
             assertThat(calls.perform(client, op("cas", List.of(5L, 6L))).outcome())
                     .isEqualTo(Outcome.FAIL);
             await("the second answer", () -> client.unasked().isPresent());
@@ -106,7 +106,7 @@ class ProgramClientTest {
 
     @Test
     void programThatEndsSaysWhy() {
-        assertThatThrownBy(() -> new ProgramClient(
+        assertThatThrownBy(() -> new CommandClient(
                         Path.of("."), List.of("sh", "-c", "echo 'connection refused' >&2; sleep 0.1")))
                 .hasMessage("the client has ended: connection refused");
     }
@@ -154,7 +154,7 @@ class ProgramClientTest {
 
     @Test
     void interruptEndsTheWaitForAnAnswerAndKillsTheProgram() throws Exception {
-        try (var client = new ProgramClient(
+        try (var client = new CommandClient(
                 Path.of("."), List.of("sh", "-c", "sleep 600 & echo; read -r line; echo \"{\\\"ok\\\":$!}\"; wait"))) {
             long child = (Long) Objects.requireNonNull(
                     KeyedValue.of(calls.perform(client, op("read", null)).value())
