@@ -7,7 +7,7 @@ import io.ordeal.harness.cli.console.Failures;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
-import io.ordeal.harness.storefile.StoreText;
+import io.ordeal.harness.storefile.definition.StoreText;
 import io.ordeal.harness.workload.DataKind;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.real.BlockingClients;
 import io.ordeal.harness.real.ProcessTracker;
+import io.ordeal.harness.storefile.definition.Database;
+import io.ordeal.harness.storefile.definition.Placeholders;
 import io.ordeal.harness.workload.Workload;
 import io.ordeal.jvm.machine.ProgramLoader;
 import io.ordeal.jvm.machine.ProgramSimulation;

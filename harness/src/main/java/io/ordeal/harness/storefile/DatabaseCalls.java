@@ -6,6 +6,8 @@ import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.real.BlockingClients;
 import io.ordeal.harness.real.JdbcTransaction;
+import io.ordeal.harness.storefile.definition.Database;
+import io.ordeal.harness.storefile.definition.Template;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.StoreOperation;
 import io.ordeal.harness.workload.Workload;

@@ -3,6 +3,8 @@ package io.ordeal.harness.storefile;
 import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.real.BlockingClients;
+import io.ordeal.harness.storefile.definition.Database;
+import io.ordeal.harness.storefile.definition.Template;
 import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.StoreOperation;

@@ -1,5 +1,6 @@
 package io.ordeal.harness.storefile;
 
+import io.ordeal.harness.storefile.definition.AnswerPattern;
 import io.ordeal.nemesis.cluster.ForwardingCluster;
 import io.ordeal.nemesis.cluster.HttpCluster;
 import io.ordeal.nemesis.cluster.Wire;

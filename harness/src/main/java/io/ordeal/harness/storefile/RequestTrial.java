@@ -7,6 +7,8 @@ import io.ordeal.harness.cluster.ClusterException;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.storefile.StartWait.Setback;
+import io.ordeal.harness.storefile.definition.AnswerPattern;
+import io.ordeal.harness.storefile.definition.Requests;
 import io.ordeal.harness.workload.StoreOperation;
 import io.ordeal.harness.workload.StoreOperation.Answer;
 import io.ordeal.harness.workload.TrialStep;

@@ -8,6 +8,7 @@ import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.store.RunFolder;
 import io.ordeal.harness.storefile.SimulatedPlan.Outcome;
+import io.ordeal.harness.storefile.definition.StoreText;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.Verdict;
 import io.ordeal.histories.format.HistoryReader;

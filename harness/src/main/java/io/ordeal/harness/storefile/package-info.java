@@ -1,4 +1,4 @@
-/** Store files, from their text to clients: {@link io.ordeal.harness.storefile.StoreDefinition} is what a file says, and {@link io.ordeal.harness.storefile.StoreFile} tests the store that it describes. */
+/** Tests the store that a store file describes: {@link io.ordeal.harness.storefile.StoreFile} starts it, and makes its clients. */
 @NullMarked
 package io.ordeal.harness.storefile;
 

@@ -9,7 +9,7 @@ import io.ordeal.harness.catalog.Workloads;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
-import io.ordeal.harness.storefile.Database;
+import io.ordeal.harness.storefile.definition.Database;
 import io.ordeal.harness.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -18,7 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
-import io.ordeal.harness.storefile.StoreDefinition;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
 import io.ordeal.harness.storefile.StoreFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.storefile.definition.StoreText;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,8 @@ import io.ordeal.harness.client.Result;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.storefile.definition.Database;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
 import io.ordeal.harness.workload.QueueWorkload;
 import io.ordeal.harness.workload.RegisterWorkload;
 import io.ordeal.harness.workload.StoreOperation;

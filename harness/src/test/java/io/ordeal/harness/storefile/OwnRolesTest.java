@@ -7,6 +7,8 @@ import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.NodeAddress;
 import io.ordeal.docker.system.ServiceSystem;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
+import io.ordeal.harness.storefile.definition.StoreText;
 import io.ordeal.nemesis.topology.NodeName;
 import java.util.List;
 import java.util.Map;

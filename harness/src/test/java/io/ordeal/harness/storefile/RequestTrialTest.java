@@ -9,6 +9,8 @@ import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.RunListener;
 import io.ordeal.harness.run.TestRun;
 import io.ordeal.harness.sim.SimulatedCluster;
+import io.ordeal.harness.storefile.definition.Requests;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.Responder;
 import io.ordeal.nemesis.cluster.ForwardingCluster;

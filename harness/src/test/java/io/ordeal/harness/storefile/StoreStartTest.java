@@ -8,6 +8,8 @@ import io.ordeal.docker.system.NodeAccess.CommandResult;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.real.LeaderObserver;
 import io.ordeal.harness.sim.SimulatedCluster;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
+import io.ordeal.harness.storefile.definition.StoreText;
 import io.ordeal.nemesis.topology.NodeName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

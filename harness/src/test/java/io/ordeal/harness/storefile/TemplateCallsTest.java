@@ -11,6 +11,8 @@ import io.ordeal.harness.generate.ListAppend;
 import io.ordeal.harness.generate.Op;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.storefile.definition.Requests;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.StoreTrial;
 import io.ordeal.harness.workload.StoreTrial.Defect;

@@ -1,7 +1,7 @@
 package io.ordeal.harness.workload;
 
 import io.ordeal.harness.etcd.EtcdApi;
-import io.ordeal.harness.storefile.StoreDefinition;
+import io.ordeal.harness.storefile.definition.StoreDefinition;
 
 /** Violates rules of the architecture, so that a test can see them fail. */
 final class ForbiddenDependencies {

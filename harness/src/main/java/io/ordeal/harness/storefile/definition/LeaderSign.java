@@ -1,6 +1,6 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +104,7 @@ public record LeaderSign(int line, Question question, NodeChoice role) {
     }
 
     /** Returns the port that is asked, if it is not the client port. */
-    Optional<Integer> otherPort() {
+    public Optional<Integer> otherPort() {
         return switch (question) {
             case Request request -> request.address().port();
             case Query query -> query.port();

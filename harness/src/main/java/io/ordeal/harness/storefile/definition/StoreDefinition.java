@@ -1,11 +1,11 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.harness.plan.InvalidPlanException;
 import io.ordeal.harness.plan.PlainText;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import java.time.Duration;
@@ -94,7 +94,7 @@ public record StoreDefinition(
     }
 
     /** @throws InvalidPlanException if something is wrong; the message names the line and the remedy */
-    static StoreDefinition parse(StoreText file) {
+    public static StoreDefinition parse(StoreText file) {
         YamlFields fields = YamlFields.parse(file.text());
         if (Stream.of("services", "include").anyMatch(name -> fields.find(name).isPresent())
                 && fields.find("port").isEmpty()) {
@@ -185,7 +185,7 @@ public record StoreDefinition(
     }
 
     /** Returns the ports besides the client port that this machine connects to. */
-    List<Integer> otherPorts() {
+    public List<Integer> otherPorts() {
         return Stream.concat(
                         leader.flatMap(LeaderSign::otherPort).stream(),
                         setup.stream()

@@ -1,6 +1,6 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.harness.workload.StoreOperation;
 import io.ordeal.nemesis.cluster.Wire.Call;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ public record OperationRequest(
         return call(template -> template.fill(values));
     }
 
-    Call call(Function<Template, String> values) {
+    public Call call(Function<Template, String> values) {
         String text = values.apply(body);
         var call = new Call(method, values.apply(target), text);
         if (!text.isEmpty()) {

@@ -1,8 +1,8 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;

@@ -1,9 +1,9 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.NodeAddress;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.member.CommandHosts.Order;
 import io.ordeal.nemesis.member.MemberCommand;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param command the arguments of a new node; empty for the usual ones
  * @param variables further variables of a new node
  */
-record MemberSection(
+public record MemberSection(
         NodeLayout layout,
         Optional<NodeRole> role,
         SortedMap<MemberCommand, List<Template>> commands,
@@ -112,7 +112,7 @@ record MemberSection(
     }
 
     /** Returns the refusals of a system, with those of changes of members decided by its commands. */
-    static Function<Fault, Optional<String>> refusals(
+    public static Function<Fault, Optional<String>> refusals(
             Optional<MemberCommands> members, Function<Fault, Optional<String>> others) {
         return fault -> fault instanceof Fault.OfMembers change && members.isPresent()
                 ? members.get().refusal(change)

@@ -1,8 +1,8 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static java.util.stream.Collectors.joining;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.StoreOperation;
 import java.io.IOException;

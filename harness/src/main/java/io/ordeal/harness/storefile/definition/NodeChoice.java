@@ -1,6 +1,6 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record NodeChoice(List<String> names) {
 
-    static final NodeChoice ANY = new NodeChoice(List.of());
+    public static final NodeChoice ANY = new NodeChoice(List.of());
 
     static NodeChoice parse(Optional<YamlValue> field, Roles roles) {
         return field.map(value -> {
@@ -29,7 +29,7 @@ public record NodeChoice(List<String> names) {
                 .orElse(ANY);
     }
 
-    boolean has(Roles roles, NodeName node) {
+    public boolean has(Roles roles, NodeName node) {
         return names.isEmpty()
                 || names.contains(node.value())
                 || roles.roleOf(node)
@@ -38,7 +38,7 @@ public record NodeChoice(List<String> names) {
     }
 
     /** Returns the chosen nodes of a cluster; without a choice, the nodes that serve clients. */
-    List<NodeName> orServing(Roles roles, List<NodeName> nodes) {
+    public List<NodeName> orServing(Roles roles, List<NodeName> nodes) {
         return names.isEmpty()
                 ? roles.servingAmong(nodes)
                 : nodes.stream().filter(node -> has(roles, node)).toList();

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.Roles;

@@ -1,6 +1,6 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;
@@ -102,7 +102,7 @@ public record OwnRoles(Roles roles, SortedMap<String, NodeDefinition> programs, 
     }
 
     /** Returns whether a node is known to open its port. */
-    boolean listens(NodeName node) {
+    public boolean listens(NodeName node) {
         return roles.serving().contains(node) || roles.resolve(withOwnPort).contains(node);
     }
 

@@ -1,6 +1,6 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.jvm.Program;
 import io.ordeal.jvm.machine.Artifacts;
 import io.ordeal.jvm.process.JvmOptions;
@@ -63,7 +63,7 @@ public record JavaProgram(
      *
      * @param folder of the store file
      */
-    Program program(Path folder, Placeholders values) {
+    public Program program(Path folder, Placeholders values) {
         Program program = Program.of(jars.stream()
                         .map(jar -> Artifacts.isPublished(jar)
                                 ? jar

@@ -1,10 +1,10 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.docker.compose.ComposeFile;
 import io.ordeal.docker.compose.ComposeProject;
 import io.ordeal.docker.compose.ComposeService;
 import io.ordeal.docker.compose.ComposeSystem;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.NodeRole;
 import io.ordeal.nemesis.topology.Roles;

@@ -1,7 +1,7 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.harness.client.CertainFailures;
-import io.ordeal.harness.storefile.YamlFields.YamlValue;
+import io.ordeal.harness.storefile.definition.YamlFields.YamlValue;
 import io.ordeal.nemesis.cluster.Wire.Reply.Answered;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -58,7 +58,7 @@ public record AnswerPattern(String status, Pattern body) {
         return any(notLeader, answer) && !CertainFailures.wasProposed(answer.body());
     }
 
-    boolean matches(Answered answer) {
+    public boolean matches(Answered answer) {
         return String.valueOf(answer.status()).matches(status.replace('x', '.').replace('X', '.'))
                 && body.matcher(answer.body().strip()).matches();
     }

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.harness.workload.StoreOperation;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static java.util.stream.Collectors.joining;
 
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param addresses of nodes; they need not be resolved
  * @param data the value of {@code $data}
  */
-record Placeholders(
+public record Placeholders(
         Roles roles,
         NodeName self,
         List<NodeName> nodes,
@@ -56,7 +56,7 @@ record Placeholders(
      *
      * @param hosts the addresses at which nodes reach each other
      */
-    static Placeholders inNode(
+    public static Placeholders inNode(
             NodeLayout layout, NodeName self, List<NodeName> nodes, Function<NodeName, String> hosts) {
         Roles roles = layout.roles();
         return new Placeholders(
@@ -72,7 +72,7 @@ record Placeholders(
     }
 
     /** Returns the values for the program of a node. */
-    static Placeholders of(NodeLayout layout, Launch launch) {
+    public static Placeholders of(NodeLayout layout, Launch launch) {
         var hosts = new TreeMap<NodeName, String>();
         launch.members().forEach(member -> hosts.put(member.name(), member.host()));
         hosts.put(launch.self().name(), launch.self().host());
@@ -91,12 +91,12 @@ record Placeholders(
      * @param group the nodes that {@code $all} lists
      * @param addresses at which this machine reaches them
      */
-    static Placeholders ofClient(
+    public static Placeholders ofClient(
             Roles roles, NodeName self, List<NodeName> group, Function<NodeName, InetSocketAddress> addresses) {
         return new Placeholders(roles, self, group, group, ADDRESS, addresses, "");
     }
 
-    String fill(Template template) {
+    public String fill(Template template) {
         SortedMap<String, String> values = values();
         lists(template)
                 .forEach(list -> values.put(
@@ -105,7 +105,7 @@ record Placeholders(
     }
 
     /** Returns the words of a command. A word that has a list and ends in three dots is repeated for each node of the list. */
-    List<String> words(List<Template> words) {
+    public List<String> words(List<Template> words) {
         return words.stream()
                 .flatMap(word -> word.text().endsWith(REPEATED) && !lists(word).isEmpty()
                         ? repeated(word)

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.InvalidPlanException;
@@ -33,7 +33,7 @@ public record StoreText(String file, String text, String compose) {
     }
 
     /** Returns the folder to which the paths in a store file are relative. */
-    static Path folder(String file) {
+    public static Path folder(String file) {
         return Objects.requireNonNull(Path.of(file).toAbsolutePath().resolveSibling("."))
                 .normalize();
     }
@@ -53,7 +53,7 @@ public record StoreText(String file, String text, String compose) {
     }
 
     /** Returns a line that names the file which is no longer what a plan holds; empty if the files are the same, or are not here. */
-    static Optional<String> change(TestPlan plan) {
+    public static Optional<String> change(TestPlan plan) {
         String file = plan.system();
         String changed = "%s has changed; this run uses its earlier text, which is stored in the plan";
         try {
