@@ -39,10 +39,10 @@ class ContainerRolesControl {
 
     private static Registers<String> registers(Ordeal store) {
         return store.registers(node -> "http://%s:%s/keys/".formatted(node.getHost(), node.getMappedPort(8080)))
-                    .read((keys, key) -> ComposeIT.send("GET", keys + key))
-                    .write((keys, key, value) -> ComposeIT.send("PUT", keys + key + "/" + value))
-                    .clients(2)
-                    .rate(30);
+                .read((keys, key) -> ComposeIT.send("GET", keys + key))
+                .write((keys, key, value) -> ComposeIT.send("PUT", keys + key + "/" + value))
+                .clients(2)
+                .rate(30);
     }
 
     @Test

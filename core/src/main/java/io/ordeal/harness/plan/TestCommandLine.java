@@ -9,7 +9,6 @@ import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
-import io.ordeal.nemesis.topology.Roles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -127,7 +127,10 @@ public final class AttachedCluster implements Cluster {
         public AttachedCluster attach(SortedMap<NodeName, String> containers, Roles roles, Timeline timeline) {
             SidecarFactory.Nodes nodes = sidecars.attach(containers);
             return new AttachedCluster(
-                    nodes, !roles.areNone(), timeline, () -> sidecars.detach(nodes.byName().values()));
+                    nodes,
+                    !roles.areNone(),
+                    timeline,
+                    () -> sidecars.detach(nodes.byName().values()));
         }
 
         /**

@@ -109,7 +109,8 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         this.versions = new RollingUpgrade(nodes, factory, setup.logs());
         var injector = new Injector(nodes, membership(), versions::change);
         if (hasRoles()) {
-            injector.retryStarts(node -> factory.kind().service(node).orElseThrow().mayNeedOthers());
+            injector.retryStarts(
+                    node -> factory.kind().service(node).orElseThrow().mayNeedOthers());
         }
         this.faults = new ContainerFaults(nodes, hasRoles(), timeline, injector::begin);
     }
@@ -309,9 +310,7 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         if (fault instanceof Fault.FailDisks(var _, DiskFault.FileDamage _)) {
             return problem(ContainerNode::damageProblem);
         }
-        return setup.system()
-                .refusal(fault)
-                .or(() -> faults.hostRefusal(fault, () -> hostRefusal(fault)));
+        return setup.system().refusal(fault).or(() -> faults.hostRefusal(fault, () -> hostRefusal(fault)));
     }
 
     /** An ambush opens the event logs of all nodes; what it waits for is often caused by a fault at the same time. */
@@ -366,7 +365,8 @@ public final class DockerCluster implements HttpCluster, NodeAccess, LeaderAware
         if (!hasRoles()) {
             return ofNode.apply(any());
         }
-        return faults.problemOfAll(ofNode).map(why -> "no node can have this fault; at %s, %s".formatted(any().name(), why));
+        return faults.problemOfAll(ofNode)
+                .map(why -> "no node can have this fault; at %s, %s".formatted(any().name(), why));
     }
 
     /** Returns the first node; all have the same tools and kernel. */

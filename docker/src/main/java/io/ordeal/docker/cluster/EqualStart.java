@@ -39,9 +39,7 @@ record EqualStart(SystemUnderTest system, boolean isBundled) {
             if (silent.isEmpty()) {
                 Optional<NodeName> leader =
                         ClusterObserver.leaders(nodes.values()).stream().findFirst();
-                if (leader.isPresent()
-                        || !(system instanceof SystemUnderTest.LeaderProbe)
-                        || !isBundled) {
+                if (leader.isPresent() || !(system instanceof SystemUnderTest.LeaderProbe) || !isBundled) {
                     return leader;
                 }
             }

@@ -93,9 +93,8 @@ final class NodeFactory {
         pods = Optional.of(own);
         List<NodeAddress> all =
                 names.stream().map(name -> address(name, own.nextAddress(name))).toList();
-        List<NodeAddress> members = all.stream()
-                .filter(member -> kind.isMember(member.name()))
-                .toList();
+        List<NodeAddress> members =
+                all.stream().filter(member -> kind.isMember(member.name())).toList();
         var nodes = new TreeMap<NodeName, ContainerNode>();
         Parallel.map(all, member -> {
                     Pod pod = pod(member);
@@ -247,8 +246,8 @@ final class NodeFactory {
 
     /** The volume outlives the process, and the pod has it, too. */
     private Bind data(NodeAddress member) {
-        String volume = kind.dataVolume(member.name())
-                .orElseGet(() -> "ordeal-%s-%s".formatted(run.id(), member.name()));
+        String volume =
+                kind.dataVolume(member.name()).orElseGet(() -> "ordeal-%s-%s".formatted(run.id(), member.name()));
         return new Bind(volume, new Volume(ContainerNode.DATA));
     }
 

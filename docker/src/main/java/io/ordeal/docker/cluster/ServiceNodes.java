@@ -36,7 +36,9 @@ final class ServiceNodes implements SystemKind {
                     new ImageContainers(engine, run, service.program(), images.get(i), service.settings()));
         }
         this.volumes = new ServiceVolumes(
-                engine, run, new MountPlan(system, service -> containers(service).declaredVolumes()));
+                engine,
+                run,
+                new MountPlan(system, service -> containers(service).declaredVolumes()));
     }
 
     @Override

@@ -33,7 +33,8 @@ sealed interface SystemKind permits BundledNodes, ImageNodes, ServiceNodes {
     static SystemKind of(
             Engine engine, RunLock run, SystemUnderTest system, List<String> images, Consumer<String> progress) {
         return switch (system) {
-            case ServiceSystem all -> new ServiceNodes(engine, run, all, images, SidecarImage.provide(engine, progress));
+            case ServiceSystem all ->
+                new ServiceNodes(engine, run, all, images, SidecarImage.provide(engine, progress));
             case OtherImage other -> ImageNodes.of(engine, run, other, images, SidecarImage.provide(engine, progress));
             default -> new BundledNodes(engine, system, images.getFirst());
         };

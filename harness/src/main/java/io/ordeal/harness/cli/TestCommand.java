@@ -91,7 +91,11 @@ final class TestCommand extends Subcommand {
     /** The transaction workloads, one for each consistency model, are named as one family. */
     private static final class WorkloadNames extends ArrayList<String> {
         WorkloadNames() {
-            super(Workloads.known().stream().map(Workload::name).map(name -> name.replaceFirst("^txn-.*", "txn-MODEL")).distinct().toList());
+            super(Workloads.known().stream()
+                    .map(Workload::name)
+                    .map(name -> name.replaceFirst("^txn-.*", "txn-MODEL"))
+                    .distinct()
+                    .toList());
         }
     }
 

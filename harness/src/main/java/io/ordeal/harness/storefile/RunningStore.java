@@ -74,7 +74,8 @@ record RunningStore(TestPlan plan, StoreDefinition definition, HttpCluster clust
 
     /** Starts the client program for a node, and waits until it is connected. */
     CommandClient startProgram(NodeName node) throws IOException {
-        return new CommandClient(folder(plan), ofClient(node).words(((ClientCommandLine) definition.access()).command()));
+        return new CommandClient(
+                folder(plan), ofClient(node).words(((ClientCommandLine) definition.access()).command()));
     }
 
     /** Returns the folder of the file that describes the store. A run may have been made elsewhere. */

@@ -150,9 +150,7 @@ public record StoreFile(StoreDefinition definition) implements TestedSystem {
         }
         List<Workload> described = DescribedWorkloads.all(
                 definition.access(),
-                plan.roles().areNone()
-                        ? plan.nodes()
-                        : plan.roles().serving().size());
+                plan.roles().areNone() ? plan.nodes() : plan.roles().serving().size());
         // Without any, the refusal of the usual one says what to add.
         return described.isEmpty() ? DataKind.KEYS.workloads() : described;
     }

@@ -11,7 +11,6 @@ import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.schedule.DamagePackages;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.FaultPackages;
-import io.ordeal.nemesis.topology.Roles;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

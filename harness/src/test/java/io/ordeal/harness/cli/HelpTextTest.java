@@ -29,7 +29,8 @@ class HelpTextTest {
         assertThat(listed)
                 .startsWith("system", "workload", "faults", "time-limit", "cluster", "nodes", "seed", "runs")
                 .doesNotHaveDuplicates()
-                .hasSameSizeAs(new CommandLine(new TestCommand()).getCommandSpec().options());
+                .hasSameSizeAs(
+                        new CommandLine(new TestCommand()).getCommandSpec().options());
         assertThat(help.substring(0, help.indexOf("--system")).lines()).hasSizeLessThan(8);
     }
 

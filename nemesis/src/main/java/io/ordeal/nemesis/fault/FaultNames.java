@@ -48,9 +48,7 @@ public final class FaultNames {
         Optional<NodeRole> role = roles.named(name);
         if (role.isEmpty()) {
             return Optional.of("names the role %s, but %s"
-                    .formatted(
-                            name,
-                            roles.areNone() ? "the nodes have no roles" : "there are only " + roles.text()));
+                    .formatted(name, roles.areNone() ? "the nodes have no roles" : "there are only " + roles.text()));
         }
         return ifSpared(fault, name, role.get().nodes().stream().allMatch(roles::isSpared));
     }

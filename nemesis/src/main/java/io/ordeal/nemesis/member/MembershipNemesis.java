@@ -96,7 +96,9 @@ public final class MembershipNemesis {
             case Fault.RestoreMembers() -> restore(facts);
             case Fault.Transfer transfer -> before.transfer(transfer.nodes(), end, facts);
         };
-        store.members(hosts.nanos()).flatMap(Members::text).ifPresent(names -> facts.put(FaultEvidence.MEMBERS_AFTER, names));
+        store.members(hosts.nanos())
+                .flatMap(Members::text)
+                .ifPresent(names -> facts.put(FaultEvidence.MEMBERS_AFTER, names));
         return done;
     }
 

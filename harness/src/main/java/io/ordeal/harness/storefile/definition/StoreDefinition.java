@@ -146,7 +146,8 @@ public record StoreDefinition(
         Optional<YamlValue> client = fields.find("client");
         if (client.isPresent()) {
             fields.refuse(
-                    "`client:` already performs all operations; remove this field or `client:`", ClientCommandLine.NEVER);
+                    "`client:` already performs all operations; remove this field or `client:`",
+                    ClientCommandLine.NEVER);
             return ClientCommandLine.parse(fields, CommandWords.parse(client.get(), Placeholders.OF_CLUSTER));
         }
         if (fields.find("jdbc").isPresent()) {
