@@ -86,7 +86,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Plans and simulated clients, as the tests of core have them. -->
+            <!-- Plans, simulated clients and a fake cluster, as the tests of core have them. -->
             <id>add-shared-test-sources</id>
             <goals>
               <goal>add-test-source</goal>

@@ -5,4 +5,6 @@
   <root level="info"><appender-ref ref="console"/></root>
   <!-- Its clients tell of every connection and every loss of one. -->
   <logger name="org.apache.zookeeper" level="off"/>
+  <!-- It logs an error with a stack trace for each container that a test has made fail. The test gets the same as an exception. -->
+  <logger name="tc" level="off"/>
 </configuration>

@@ -48,7 +48,7 @@ class OwnStoreIT {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void storeWithoutTheFlawPasses() {
         makeImage(false);
         assertThat(failures()).isEmpty();

@@ -46,7 +46,6 @@ final class RollingUpgrade {
 
     /**
      * @param nodes that clients and faults know; also the lock for changing them
-     * @param canDowngrade whether a node can return to an earlier version
      * @param logs the folder for the nodes' files
      */
     RollingUpgrade(SortedMap<NodeName, ContainerNode> nodes, NodeFactory factory, Path logs) {

@@ -67,7 +67,7 @@ class NodeClockIT {
     private static ContainerNode startNode(RunLock run, String image) {
         var factory = new NodeFactory(engine, run, SYSTEM, List.of(), image);
         var nodes = factory.launch(1);
-        new EqualStart(SYSTEM).awaitReady(nodes, System.out::println);
+        new EqualStart(SYSTEM, true).awaitReady(nodes, System.out::println);
         return nodes.firstEntry().getValue();
     }
 

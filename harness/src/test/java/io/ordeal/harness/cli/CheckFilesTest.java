@@ -249,7 +249,7 @@ class CheckFilesTest {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void smallHeapGivesUnknownInsteadOfAnError() throws Exception {
         for (RegisterHistories plan : List.of(
                 RegisterHistories.unique(5, 150_000, 10, 0.05), RegisterHistories.few(5, 300_000, 10, 0.001, 5))) {

@@ -203,7 +203,7 @@ class ReportIT {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void millionOperationsCanBeExplored() throws IOException {
         History history = History.of(
                 RegisterHistories.unique(1, 1_000_000, 10, 0.001).events().toList());

@@ -95,7 +95,7 @@ class SimulatedStoreTest {
 
     /** Its manual says that a serializable transaction of H2 sees a snapshot. */
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void databaseShowsWriteSkew() throws IOException {
         String jar = Path.of(Driver.class
                         .getProtectionDomain()

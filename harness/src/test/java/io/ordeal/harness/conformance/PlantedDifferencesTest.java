@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the differential test itself: responses of one of two equal servers are changed, which must be found and
  * reduced to a few requests.
  */
-@Tag("control")
+@Tag("nightly")
 class PlantedDifferencesTest {
 
     private static final int RANDOM_SEQUENCES = 60;

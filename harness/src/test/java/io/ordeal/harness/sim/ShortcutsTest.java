@@ -78,7 +78,7 @@ class ShortcutsTest {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void leaseReadsAreStaleWhenClocksDrift() {
         assertThat(verdicts(10, plan -> Plans.with(plan, Shortcut.LEASE_READS).with(SLOW_LEADERS)))
                 .hasEntrySatisfying(Verdict.INVALID, found -> assertThat(found).isGreaterThan(2));

@@ -85,7 +85,7 @@ class WorkloadContractTest {
 
     @ParameterizedTest
     @MethodSource("defects")
-    @Tag("control")
+    @Tag("nightly")
     void defectsAreFound(String name, Defect defect) {
         assertThat(StoreTrial.detected(Workloads.named(name), defect)).isGreaterThan(0.5);
     }

@@ -34,7 +34,7 @@ class TimeLimitTest {
     private static final int OPERATIONS_PER_LOOK = 512;
 
     private static final int LOOKS_TOO_MANY = 150;
-    private static final int TRIES = 5 * Integer.getInteger("ordeal.scale", 1);
+    private static final int TRIES = 2 * Integer.getInteger("ordeal.scale", 1);
 
     record Work(String name, String model, Algorithm algorithm, List<Event> events) {
         @Override

@@ -48,7 +48,7 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("control")
+    @Tag("nightly")
     void readsStringOf100Megabytes(HistoryFormat format) throws Exception {
         InputStream file = repeated(format == HistoryFormat.EDN ? EDN + "\"" : JSON + "\"", "x", "\"}\n", 1);
         List<Event> events = read(format, file);
@@ -57,7 +57,7 @@ class HostileFilesTest {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void skipsLongCommentsWithoutKeepingThem() throws Exception {
         InputStream file = new SequenceInputStream(
                 repeated("; ", "no end", "\n\n", 2),

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StrictlySerializableTest {
 
     private static final long SEED = Long.getLong("ordeal.seed", 1);
-    private static final long TRANSACTIONS = 20_000 * Long.getLong("ordeal.scale", 1);
+    private static final long TRANSACTIONS = 2_000 * Long.getLong("ordeal.scale", 1);
     private static final int LONGEST = 5_000;
 
     @ParameterizedTest

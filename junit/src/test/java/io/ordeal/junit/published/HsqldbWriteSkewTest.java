@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         fault = "none",
         anomaly = "write skew",
         valid = "locks in place of MVCC")
-@Tag("control")
+@Tag("nightly")
 class HsqldbWriteSkewTest {
     static final String TABLE = "lists (name varchar(100) PRIMARY KEY, elements varchar(9999))";
 

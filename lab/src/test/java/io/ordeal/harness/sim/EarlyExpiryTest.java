@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that wrong clocks are no excuse for keys that expire early long after them, whatever else was never healed. */
-@Tag("control")
+@Tag("nightly")
 class EarlyExpiryTest {
 
     private static final String SCHEDULE = """

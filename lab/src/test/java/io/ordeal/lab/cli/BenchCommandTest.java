@@ -48,7 +48,7 @@ class BenchCommandTest {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void quickRowsAreFollowedByTheGoals(@TempDir Path folder) throws IOException {
         Path json = folder.resolve("bench.jsonl");
         var ended = ordeal(

@@ -17,7 +17,7 @@ class ScoreboardCommandTest {
     }
 
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void bugIsFoundInTheWholeServer() {
         var ended = ordeal(
                 "scoreboard --whole-server --no-control --workload register --faults partition --time-limit 4s --seeds 6 follower-reads-alone"

@@ -108,7 +108,7 @@ class SnapshotServerTest {
 
     /** Large entries also trigger a snapshot. */
     @Test
-    @Tag("control")
+    @Tag("nightly")
     void takesSnapshotAfterManyBytes() throws Exception {
         try (var cluster = new LoopbackCluster(parent, 1)) {
             cluster.start(0);

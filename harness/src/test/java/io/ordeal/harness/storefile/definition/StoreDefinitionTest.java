@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,16 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ordeal.harness.etcd.EtcdApi;
 import io.ordeal.harness.plan.InvalidPlanException;
-import io.ordeal.harness.storefile.definition.BuiltInApi;
-import io.ordeal.harness.storefile.definition.ClientCommandLine;
-import io.ordeal.harness.storefile.definition.Database;
-import io.ordeal.harness.storefile.definition.EqualNodes;
-import io.ordeal.harness.storefile.definition.NodeDefinition;
-import io.ordeal.harness.storefile.definition.NodeImage;
-import io.ordeal.harness.storefile.definition.OperationRequest;
-import io.ordeal.harness.storefile.definition.Requests;
-import io.ordeal.harness.storefile.definition.StoreDefinition;
-import io.ordeal.harness.storefile.definition.Template;
 import io.ordeal.harness.workload.DataKind;
 import io.ordeal.harness.workload.StoreOperation;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ordeal.docker.system.Launch;
 import io.ordeal.docker.system.MemberCommands;
 import io.ordeal.docker.system.NodeAddress;
-import io.ordeal.harness.storefile.definition.EqualNodes;
-import io.ordeal.harness.storefile.definition.MemberSection;
-import io.ordeal.harness.storefile.definition.YamlFields;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.member.CommandHosts.Order;
 import io.ordeal.nemesis.member.MemberCommand;

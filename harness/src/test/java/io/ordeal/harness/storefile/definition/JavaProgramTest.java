@@ -1,12 +1,8 @@
-package io.ordeal.harness.storefile;
+package io.ordeal.harness.storefile.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ordeal.harness.storefile.definition.EqualNodes;
-import io.ordeal.harness.storefile.definition.NodeLayout;
-import io.ordeal.harness.storefile.definition.Placeholders;
-import io.ordeal.harness.storefile.definition.StoreDefinition;
 import io.ordeal.nemesis.topology.NodeName;
 import java.nio.file.Path;
 import java.util.List;
