@@ -24,6 +24,7 @@
     <maven.test.skip>false</maven.test.skip>
     <groups />
     <root>${project.basedir}/../..</root>
+    <unchecked.paths>none</unchecked.paths>
     <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</test.jvm.arguments>
   </properties>
 
@@ -270,7 +271,7 @@
                 <!-- No class files are needed. -->
                 <arg>--should-stop=ifNoError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:${unchecked.paths}</arg>
                 <!-- Unlike other compilers, this one runs for minutes. -->
                 <arg>-J-XX:TieredStopAtLevel=4</arg>
                 <!-- Thousands of methods are warm, and none is hot: with the usual inlining, compiling them takes as long as the checks. -->
@@ -328,13 +329,16 @@
 
   <profiles>
     <profile>
-      <!-- .ci/check: the sources of one module. The others are only looked up. -->
+      <!-- .ci/check: the sources of one module. Those that it uses are only compiled. -->
       <id>one-module</id>
       <activation>
         <property>
           <name>ordeal.module</name>
         </property>
       </activation>
+      <properties>
+        <unchecked.paths>(?!.*/${ordeal.module}/src/).*</unchecked.paths>
+      </properties>
       <build>
         <plugins>
           <plugin>

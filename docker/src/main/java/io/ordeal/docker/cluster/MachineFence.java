@@ -24,8 +24,6 @@ record MachineFence(Collection<String> addresses) {
     /** An address for documentation (RFC 5737), to which pods have no route. */
     private static final String NOWHERE = "192.0.2.2";
 
-    private static final String RULE = "-A OUTPUT ! -o lo -d %s -p %s -m conntrack --ctstate NEW -j REJECT";
-
     /** Docker Desktop and Podman resolve these names in every container. */
     private static final List<String> NAMES =
             List.of("host.docker.internal", "gateway.docker.internal", "host.containers.internal");
@@ -63,7 +61,7 @@ record MachineFence(Collection<String> addresses) {
      */
     void enclose(Shell pod) {
         String rules = Stream.concat(addresses.stream(), Stream.of("${gateway:-" + NOWHERE + "}"))
-                .flatMap(address -> Stream.of("tcp", "udp ! --dport 53").map(kind -> RULE.formatted(address, kind)))
+                .flatMap(MachineFence::rules)
                 .collect(joining("\n"));
         Shell.Result result = pod.run("""
                 gateway=$(ip -4 route show default | cut -d ' ' -f 3)
@@ -77,5 +75,11 @@ record MachineFence(Collection<String> addresses) {
         if (!result.ok()) {
             throw new DockerProblem("A node cannot be kept from connecting to this machine: " + result.text());
         }
+    }
+
+    private static Stream<String> rules(String address) {
+        return Stream.of("tcp", "udp ! --dport 53")
+                .map(kind ->
+                        "-A OUTPUT ! -o lo -d %s -p %s -m conntrack --ctstate NEW -j REJECT".formatted(address, kind));
     }
 }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real etcd changes its members with the store file of the manual. */
+@Tag("nightly")
 class MemberCommandsControl extends ContainerRuns {
 
     /** The same each time, since the image is named after it. */

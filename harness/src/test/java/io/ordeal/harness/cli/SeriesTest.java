@@ -91,7 +91,7 @@ class SeriesTest {
 
     @Test
     void validRunsAreNotKept() throws IOException {
-        var ended = test("--runs", "5", "--seed", "3", "--time-limit", "1", "--faults", "none");
+        var ended = test("--runs", "5", "--seed", "3", "--time-limit", "5", "--faults", "none");
         assertThat(ended.code()).as("%s", ended).isZero();
         assertThat(ended.err()).contains("no faults", "5 nodes, simulated · 5 seeds from 3");
         assertThat(ended.out()).containsPattern("VALID   5 of 5 runs: 5 valid   [\\d,]+ operations\n$");

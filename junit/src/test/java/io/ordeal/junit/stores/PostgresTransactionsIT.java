@@ -11,11 +11,13 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.GenericContainer;
 
 /** PostgreSQL calls snapshot isolation {@code REPEATABLE READ}: it allows write skew, and {@code SERIALIZABLE} does not. */
+@Tag("nightly")
 class PostgresTransactionsIT {
     @RegisterExtension
     static final Ordeal POSTGRES = Ordeal.of(new GenericContainer<>(DebianImage.of("postgresql"))
