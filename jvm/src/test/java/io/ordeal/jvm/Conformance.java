@@ -41,7 +41,8 @@ final class Conformance {
     static Stream<DynamicTest> simulated(Class<?> type) throws IOException, InterruptedException {
         Path results = Files.createTempDirectory("conformance");
         try (WorkerJvm jvm = WorkerJvm.take()) {
-            jvm.perform(new AllMethods(type, results.toString()), () -> false).orElseThrow();
+            var _ = jvm.perform(new AllMethods(type, results.toString()), () -> false)
+                    .orElseThrow();
         }
         return methods(type)
                 .map(method -> DynamicTest.dynamicTest(method.getName() + " in a simulation", () -> {

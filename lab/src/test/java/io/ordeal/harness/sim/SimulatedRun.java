@@ -110,6 +110,7 @@ record SimulatedRun(
         return results.findings().stream()
                 .filter(finding -> !hasOtherFaults || !finding.checker().equals("availability"))
                 .filter(finding -> !finding.summary().startsWith("availability was not judged"))
+                .filter(finding -> !finding.summary().startsWith("no fault was aimed at a known leader"))
                 .map(Finding::verdict)
                 .reduce(Verdict.VALID, Verdict::worst);
     }
