@@ -59,8 +59,12 @@
     <!-- Without this line, -DskipTests would leave the tests with containers. -->
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
-    <!-- Few tests run long enough to repay a second compilation of their code. -->
-    <test.jvm.arguments>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.arguments>
+    <!--
+      Few tests run long enough to repay a second compilation of their code. Huge pages save up to a sixth of the time. The other two options are for
+      systems that have none.
+    -->
+    <test.jvm.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off</test.jvm.tuning>
+    <test.jvm.arguments>-Xmx2g ${test.jvm.tuning}</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -263,6 +267,10 @@
             <!-- Optimised code of a compiler that runs for some seconds takes as long to make as it saves. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
+            <arg>-J-XX:MetaspaceSize=128m</arg>
           </compilerArgs>
         </configuration>
       </plugin>

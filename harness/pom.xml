@@ -76,7 +76,7 @@
 
   <properties>
     <module.name>io.ordeal.harness</module.name>
-    <test.jvm.arguments>-Xmx3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx3g ${test.jvm.tuning}</test.jvm.arguments>
   </properties>
 
   <build>

@@ -49,7 +49,7 @@
     <!-- No library for other projects. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <test.jvm.arguments>-Xmx3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx3g ${test.jvm.tuning} -XX:+EnableDynamicAgentLoading</test.jvm.arguments>
   </properties>
 
   <build>

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.h2.Driver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class ReleasedStoreFilesTest {
     }
 
     @Test
+    @Tag("control")
     void databaseRunsTheStatementsOfItsFile() throws IOException {
         CommandResult ended = simulate("jdbc.yaml", "register,set-eventual,ids");
         assertThat(ended.code()).as("%s", ended).isZero();

@@ -23,6 +23,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class SeriesTest {
     }
 
     @Test
+    @Tag("control")
     void validRunsAreNotKept() throws IOException {
         var ended = test("--runs", "5", "--seed", "3", "--time-limit", "5", "--faults", "none");
         assertThat(ended.code()).as("%s", ended).isZero();
@@ -129,6 +131,7 @@ class SeriesTest {
     }
 
     @Test
+    @Tag("control")
     void seriesIsVacuousIfNoRunShowsAnEffect() throws IOException {
         var ended = series(2, run -> run == 0 ? Plans.plan(1) : idle(2));
         assertThat(ended.code()).as("%s", ended).isEqualTo(3);
@@ -139,6 +142,7 @@ class SeriesTest {
     }
 
     @Test
+    @Tag("control")
     void vacuousRunDoesNotCountIfAnotherShowsTheEffect() throws IOException {
         var ended = series(2, run -> run == 0 ? Plans.plan(1, "kill") : idle(2));
         assertThat(ended.code()).as("%s", ended).isZero();

@@ -86,6 +86,7 @@ class SimulatedStoreTest {
     }
 
     @Test
+    @Tag("control")
     void singleNodeIsCorrect() throws IOException {
         CommandResult ended = test(
                 careless(), "--faults", "pause", "--nodes", "1", "--no-availability", "--runs", "2", "--workers", "1");
@@ -154,6 +155,7 @@ class SimulatedStoreTest {
     }
 
     @Test
+    @Tag("control")
     void longStackTraceDoesNotHideWhyProgramEnded() throws IOException {
         assertThat(test("main: " + Failing.class.getName()).err()).contains("IllegalStateException: no such setting");
     }

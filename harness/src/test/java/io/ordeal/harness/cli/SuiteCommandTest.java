@@ -161,6 +161,7 @@ class SuiteCommandTest {
     }
 
     @Test
+    @Tag("control")
     void damagedSuiteDoesNotStopTheNext() throws IOException {
         Files.createDirectories(named("old").path());
         for (String file : List.of("suite.json", "summary.json")) {
@@ -177,6 +178,7 @@ class SuiteCommandTest {
     }
 
     @Test
+    @Tag("control")
     void failureIsNewOnlyInTheFirstNight() {
         assertThat(suite(FAILING, "--name", "monday").out()).startsWith("INVALID linearizable: stale read");
         suite(List.of("--cluster=sim --workload=set --faults=none --time-limit=1s --name=other".split(" ")));

@@ -13,10 +13,12 @@ import io.ordeal.nemesis.schedule.FaultPackages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Power failures in a simulated JUnit test. {@link SmallStoresControl} has all stores, everywhere. */
+@Tag("control")
 class SmallStoresTest {
 
     private static final Duration PERIOD = Duration.ofMillis(300);

@@ -37,7 +37,7 @@ class SimulatedClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void electsNewLeaderAfterOldOneIsKilled(long seed) {
         var cluster = SimulatedCluster.start(5, seed);
         pass(cluster, Duration.ofSeconds(5));
@@ -72,7 +72,7 @@ class SimulatedClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void isolatedLeaderStepsDownAndAMajorityElectsAnother(long seed) {
         var cluster = SimulatedCluster.start(5, seed);
         pass(cluster, Duration.ofSeconds(5));
