@@ -3,6 +3,7 @@ package io.ordeal.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import com.github.dockerjava.api.exception.NotFoundException;
 import io.ordeal.harness.cluster.Clusters;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.plan.TestPlan.ClusterKind;
@@ -24,6 +25,24 @@ class OwnStoreIT {
 
     private static final String IMAGE = "shop:1";
 
+    /** A reader of the manual has an image of that name. It has this one while the tests run. */
+    private static final String SET_ASIDE = "shop:1-set-aside";
+
+    @BeforeAll
+    static void setImageAside() {
+        rename(IMAGE, SET_ASIDE);
+    }
+
+    private static void rename(String image, String name) {
+        var client = DockerClientFactory.instance().client();
+        try {
+            client.tagImageCmd(image, "shop", name.substring("shop:".length())).exec();
+            client.removeImageCmd(image).exec();
+        } catch (NotFoundException e) {
+            // There is no such image.
+        }
+    }
+
     @BeforeAll
     static void shortenRuns() {
         System.setProperty("ordeal.time", "8s");
@@ -32,11 +51,15 @@ class OwnStoreIT {
     @AfterAll
     static void removeImage() {
         System.clearProperty("ordeal.time");
-        DockerClientFactory.instance()
-                .client()
-                .removeImageCmd(IMAGE)
-                .withForce(true)
-                .exec();
+        try {
+            DockerClientFactory.instance()
+                    .client()
+                    .removeImageCmd(IMAGE)
+                    .withForce(true)
+                    .exec();
+        } finally {
+            rename(SET_ASIDE, IMAGE);
+        }
     }
 
     @Test
