@@ -6,7 +6,6 @@ import io.ordeal.jvm.machine.VirtualDisk;
 import io.ordeal.nemesis.cluster.CrashPointTraps;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.CrashPoint;
-import io.ordeal.nemesis.fault.Fault.Attack;
 import io.ordeal.nemesis.fault.PowerFailure;
 import io.ordeal.nemesis.fault.Strike;
 import io.ordeal.nemesis.topology.NodeName;
@@ -88,7 +87,7 @@ final class ProgramTraps implements CrashPointTraps {
                     .flatMap(Strike::parse)
                     .map(strike -> new Struck(
                             strike,
-                            strike.attack() == Attack.FAIL
+                            strike.attack().failsCall()
                                     ? Optional.empty()
                                     : Optional.of(KillLosses.of(disk, node.value(), host.losses()::replay))));
         }

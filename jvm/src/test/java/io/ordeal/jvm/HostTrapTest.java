@@ -1,5 +1,6 @@
 package io.ordeal.jvm;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,6 +46,7 @@ class HostTrapTest {
             ProgramSimulation simulation = ProgramSimulation.current();
             HostTrap trap = simulation.disk().trap("n1");
             trap.disarm();
+            var _ = trap.counts();
             trap.addRule(0, attack, point);
             var answer = new AtomicReference<>("");
             SimulatedProcess store = simulation.process("n1");
@@ -56,7 +58,7 @@ class HostTrapTest {
                 }
             });
             Thread.sleep(100);
-            assertThat(trap.struck()).contains(attack + " " + point);
+            assertThat(trap.struck().orElseThrow()).startsWith(attack + " " + point + " by HostTrapTest.");
             return new Outcome(String.valueOf(answer.get()), TestDisk.read(disk.root()));
         }
 
@@ -76,8 +78,22 @@ class HostTrapTest {
             assertFails("truncate old", (old, _) -> FileChannel.open(old, WRITE).truncate(1), ERROR);
             assertFails("rename new-N", (old, fresh) -> old.toFile().renameTo(fresh.toFile()), "false");
             assertFails("rename new-N", (old, fresh) -> Files.move(old, fresh), ERROR);
+            assertFails("write old", (old, _) -> Files.writeString(old, "more", APPEND), "IOException: " + NO_SPACE);
             assertFails("delete old", (old, _) -> old.toFile().delete(), "false");
             assertFails("delete old", (old, _) -> Files.deleteIfExists(old), ERROR);
+        }
+
+        void filesWithRandomNamesShareThePointOfTheirCode() throws Exception {
+            var _ = strike("fail", "create g", (_, fresh) -> {
+                for (char name = 'a'; name <= 'g'; name++) {
+                    Files.createFile(fresh.resolveSibling("" + name));
+                }
+                return "returned";
+            });
+            assertThat(ProgramSimulation.current().disk().trap("n1").counts().keySet())
+                    .filteredOn(name -> name.matches("create . by .*"))
+                    .map(name -> name.charAt("create ".length()))
+                    .containsExactly('*', 'a', 'b', 'c', 'd', 'g');
         }
 
         void powerFailsBeforeOrAfterTheCall() throws Exception {

@@ -66,7 +66,7 @@ public record FaultDraw(Schedule schedule, Pacing pacing) {
             return new FaultDraw(Schedule.NONE, Pacing.fixed(asksForStorm));
         }
         if (packages.equals(List.of(FaultPackages.CRASH_POINTS)) && plan.density() >= 1 && run.toSeconds() > 0) {
-            return new FaultDraw(AmbushPackages.alone(run), Pacing.fixed(asksForStorm));
+            return new FaultDraw(AmbushPackages.alone(new Fault.CrashPointAmbush(), run), Pacing.fixed(asksForStorm));
         }
         if (isStorm) {
             double rarer = plan.cluster() == ClusterKind.DOCKER ? PACKAGES_IN_CONTAINERS / packages.size() : 1;

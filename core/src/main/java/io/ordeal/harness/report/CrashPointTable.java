@@ -22,13 +22,14 @@ final class CrashPointTable {
                         text(point.name()),
                         coverage.cell(Attack.BEFORE, point),
                         coverage.cell(Attack.AFTER, point),
-                        coverage.cell(Attack.FAIL, point)))
+                        coverage.cell(Attack.FAIL, point),
+                        coverage.cell(Attack.ERROR, point)))
                 .collect(joining());
         return """
                 <h2>Crash points</h2>
-                <p class="note">%s. The columns count the power failures before and after a call, and the calls that were made to fail.</p>
+                <p class="note">%s. The columns count the power failures before and after a call, the failed calls with a power failure, and the failed calls with a clean restart.</p>
                 <div class="card scroll"><table>%s<tbody>
                 %s</tbody></table></div>
-                """.formatted(text(coverage.summary()), head("point", ">before", ">after", ">fail"), rows);
+                """.formatted(text(coverage.summary()), head("point", ">before", ">after", ">fail", ">error"), rows);
     }
 }

@@ -10,9 +10,11 @@ import io.ordeal.nemesis.cluster.CrashPointTraps.Trap;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.fault.CrashPoint;
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.Fault.Attack;
 import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.fault.PowerFailure;
+import io.ordeal.nemesis.fault.Strike;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * Leads an ambush at crash points, in containers and in simulation alike. It arms one node, waits for a strike, starts the victim again,
- * and goes on with the next round. The history has each strike as a kill that is a power failure, followed by a start.
+ * lets clients read every key, and goes on with the next round. The history has each strike as a kill that is a power failure, or as a
+ * clean shutdown, followed by a start.
  *
  * <p>All steps form one chain of callbacks. To stop, the chain skips its waits until no node is armed and the victim is started.
  */
@@ -41,6 +44,12 @@ final class AmbushDriver {
 
     /** Time for a node to act on a failed call, before its power fails. */
     private static final Duration AFTER_FAILED_CALL = Duration.ofMillis(400);
+
+    /** Time in which a node goes on after a failed call, before clients look at it. */
+    private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+
+    /** A node that takes longer to shut down is killed by its next start. */
+    private static final Duration LONGEST_SHUTDOWN = Duration.ofSeconds(3);
 
     /** Time in which a node that accepts clients still counts as starting. Many stores open their files at the first request. */
     private static final Duration END_OF_START = Duration.ofMillis(200);
@@ -54,6 +63,9 @@ final class AmbushDriver {
     /** After so many strikes in one recovery, a victim starts in peace. */
     private static final int STRIKES_AT_START = 2;
 
+    /** Without power failures, one start in this many is made only to attack it. */
+    private static final int RESTS_TO_RESTART = 3;
+
     /** What the nemesis does for an ambush. */
     interface Faults {
 
@@ -61,13 +73,16 @@ final class AmbushDriver {
         List<NodeName> nodes();
 
         /** Records the beginning of a kill. Returns what records its end. */
-        Consumer<FaultEvidence> beginKill(Fault.Kill kill, String remark);
+        Consumer<FaultEvidence> beginKill(Fault kill, String remark);
 
         /** Injects a kill without recording it. */
-        void kill(Fault.Kill kill, Consumer<FaultEvidence> done);
+        void kill(Fault kill, Consumer<FaultEvidence> done);
 
         /** Injects and records a start. {@code ready} runs when the node accepts clients, or has failed to start. */
         void start(Fault.Start start, Runnable ready);
+
+        /** Begins to read every key from a node. Returns what tells whether that is over; it has to be asked again and again. */
+        BooleanSupplier read(NodeName node);
     }
 
     private final CrashPointTraps traps;
@@ -81,6 +96,10 @@ final class AmbushDriver {
     private final NavigableSet<CrashPoint> unreported = new TreeSet<>();
 
     private Fault.CrashPointAmbush ambush = new Fault.CrashPointAmbush();
+
+    /** Whether strikes end in power failures. Otherwise {@link #ambush} has the attack {@code FAIL} in place of {@code ERROR}. */
+    private boolean cutsPower = true;
+
     private Optional<Runnable> stopping = Optional.empty();
     private Optional<String> problem = Optional.empty();
 
@@ -90,6 +109,7 @@ final class AmbushDriver {
     private Runnable wake = () -> {};
     private boolean isSet;
     private int strikes;
+    private int rests;
 
     AmbushDriver(CrashPointTraps traps, Timeline timeline, Faults faults, long seed) {
         this.traps = traps;
@@ -101,7 +121,8 @@ final class AmbushDriver {
     /** Sets an ambush in place of an earlier one. */
     void set(Fault.CrashPointAmbush next, Consumer<FaultEvidence> done) {
         stop(() -> {
-            ambush = next;
+            cutsPower = next.cutsPower();
+            ambush = cutsPower ? next : new Fault.CrashPointAmbush(Optional.of(Attack.FAIL), next.pattern());
             isSet = true;
             round();
             timeline.execute(() -> done.accept(FaultEvidence.of(true, Map.of())));
@@ -181,8 +202,8 @@ final class AmbushDriver {
                 round.rules(),
                 () -> watch(node, () -> timeline.nanos() >= until, struck -> {
                     if (struck.isPresent()) {
-                        choice.struck(struck.get().strike(), false);
-                        cutPower(node, struck, 0);
+                        choice.struck(struck.get().strike().among(seen), false);
+                        endVictim(node, struck, 0);
                     } else if (round.restarts() && stopping.isEmpty()) {
                         restartIfRunning(node);
                     } else {
@@ -194,7 +215,7 @@ final class AmbushDriver {
     private void restartIfRunning(NodeName node) {
         look(List.of(node), all -> {
             if (all.get(node) == Activity.RUNNING) {
-                cutPower(node, Optional.empty(), 0);
+                endVictim(node, Optional.empty(), 0);
             } else {
                 round();
             }
@@ -230,16 +251,58 @@ final class AmbushDriver {
      *
      * @param earlier strikes during starts since the node last ran
      */
-    private void cutPower(NodeName node, Optional<Struck> struck, int earlier) {
+    private void endVictim(NodeName node, Optional<Struck> struck, int earlier) {
         strikes += struck.isPresent() ? 1 : 0;
         victim = Optional.of(node);
+        // A failed call may have done its harm before the start, so a look comes before the next one.
+        int atStart = cutsPower || struck.isEmpty() ? earlier : STRIKES_AT_START;
+        Runnable restart = () -> look(List.of(node), ignored -> start(node, atStart));
+        if (cutsPower) {
+            cutPower(node, struck, restart);
+        } else {
+            shutDown(node, struck.map(it -> new Strike(Attack.ERROR, it.strike().point())), restart);
+        }
+    }
+
+    private static String remark(Optional<Strike> strike) {
+        return strike.map(it -> "ambush " + it.text()).orElse("ambush, to reach the points of a start");
+    }
+
+    /** The shutdown begins in the history with the failed call, since a node may refuse service from then on. */
+    private void shutDown(NodeName node, Optional<Strike> strike, Runnable then) {
+        var terminate = new Fault.Terminate(only(node));
+        Consumer<FaultEvidence> end = faults.beginKill(terminate, remark(strike));
+        Runnable shutdown = () -> faults.kill(terminate, evidence -> {
+            String text = "ends" + strike.map(it -> " " + it.cause()).orElse("");
+            end.accept(FaultEvidence.ofAll(
+                    List.of(new NodeEffect(node, evidence.tookEffect() || strike.isPresent(), text).withAmbush(strike))));
+            long until = timeline.nanos() + LONGEST_SHUTDOWN.toNanos();
+            whileRunning(node, () -> timeline.nanos() >= until, then);
+        });
+        if (strike.isPresent()) {
+            pause(AFTER_ERROR, () -> whileRunning(node, faults.read(node), shutdown));
+        } else {
+            shutdown.run();
+        }
+    }
+
+    /** Waits until something is over, or until the node is down. */
+    private void whileRunning(NodeName node, BooleanSupplier isOver, Runnable then) {
+        look(List.of(node), all -> {
+            if (stopping.isPresent() || all.get(node) != Activity.RUNNING || isOver.getAsBoolean()) {
+                then.run();
+            } else {
+                pause(POLL, () -> whileRunning(node, isOver, then));
+            }
+        });
+    }
+
+    private void cutPower(NodeName node, Optional<Struck> struck, Runnable then) {
         var kill = new Fault.Kill(only(node));
-        Consumer<FaultEvidence> end = faults.beginKill(
-                kill,
-                struck.map(it -> "ambush " + it.strike().text()).orElse("ambush, to reach the points of a start"));
+        Consumer<FaultEvidence> end = faults.beginKill(kill, remark(struck.map(Struck::strike)));
         Consumer<FaultEvidence> killed = evidence -> ask(node, Trap::losePower, loss -> {
             end.accept(evidence(node, struck, evidence, loss));
-            look(List.of(node), ignored -> start(node, earlier));
+            then.run();
         });
         boolean goesOn = struck.isPresent() && struck.get().loss().isEmpty();
         timeline.schedule(goesOn ? AFTER_FAILED_CALL : Duration.ZERO, () -> faults.kill(kill, killed));
@@ -263,7 +326,7 @@ final class AmbushDriver {
                         kill.flatMap(NodeEffect::whyNoPowerFailure).orElse("the disk of " + node + " did not fail")))));
     }
 
-    /** Starts the victim, and attacks its start too. Afterwards, it serves clients for at least as long as it was away. */
+    /** Starts the victim, and attacks its start too. Afterwards, clients read every key, and it serves for at least as long as it was away. */
     private void start(NodeName node, int earlier) {
         Optional<Rules> rules =
                 stopping.isEmpty() && earlier < STRIKES_AT_START ? choice.atStart(ambush) : Optional.empty();
@@ -272,15 +335,26 @@ final class AmbushDriver {
             faults.start(new Fault.Start(only(node)), start::ready);
             watch(node, start::isOver, struck -> {
                 if (struck.isPresent()) {
-                    choice.struck(struck.get().strike(), true);
-                    cutPower(node, struck, earlier + 1);
+                    choice.struck(struck.get().strike().among(seen), true);
+                    endVictim(node, struck, earlier + 1);
                 } else if (stopping.isPresent() && start.readyAt.isEmpty()) {
                     victim = Optional.empty();
                     round();
                 } else {
-                    look(List.of(node), ignored -> pause(start.took(), this::round));
+                    long until = timeline.nanos() + start.took().toNanos();
+                    whileRunning(node, faults.read(node), () -> rest(node, until));
                 }
             });
+        });
+    }
+
+    private void rest(NodeName node, long until) {
+        pause(Duration.ofNanos(Math.max(0, until - timeline.nanos())), () -> {
+            if (!cutsPower && stopping.isEmpty() && ++rests % RESTS_TO_RESTART == 0) {
+                restartIfRunning(node);
+            } else {
+                round();
+            }
         });
     }
 

@@ -43,9 +43,9 @@ public record CrashPointCoverage(SortedSet<CrashPoint> points, SortedMap<Strike,
 
     public static CrashPointCoverage of(History history) {
         var points = new TreeSet<CrashPoint>();
-        var strikes = new TreeMap<Strike, Long>();
+        var exact = new ArrayList<Strike>();
         NemesisEvent.forEach(history.events(), (event, ignored) -> {
-            event.strike().ifPresent(strike -> strikes.merge(strike, 1L, Long::sum));
+            event.strike().ifPresent(exact::add);
             event.evidence()
                     .filter(evidence -> event.fault() instanceof Fault.Disarm)
                     .map(evidence -> evidence.facts().get(NEW_POINTS))
@@ -53,6 +53,8 @@ public record CrashPointCoverage(SortedSet<CrashPoint> points, SortedMap<Strike,
                             .map(CrashPoint::new)
                             .forEach(points::add));
         });
+        var strikes = new TreeMap<Strike, Long>();
+        exact.forEach(strike -> strikes.merge(strike.among(points), 1L, Long::sum));
         return new CrashPointCoverage(points, strikes);
     }
 
@@ -103,7 +105,7 @@ public record CrashPointCoverage(SortedSet<CrashPoint> points, SortedMap<Strike,
                 .toList();
     }
 
-    /** Returns the figures, such as {@code 4 of 9 crash points attacked, in 7 of 27 ways, by 12 strikes}. */
+    /** Returns the figures, such as {@code 4 of 9 crash points attacked, in 7 of 36 ways, by 12 strikes}. */
     public String summary() {
         long all = strikes.values().stream().mapToLong(Long::longValue).sum();
         return "%s of %s attacked, in %s of %s ways, by %s"
@@ -120,11 +122,11 @@ public record CrashPointCoverage(SortedSet<CrashPoint> points, SortedMap<Strike,
         if (points.isEmpty()) {
             return List.of();
         }
-        String row = "%8s%7s%6s  %s";
-        var lines = new ArrayList<>(List.of(summary() + ":", row.formatted("before", "after", "fail", "point")));
+        String row = "%8s%7s%6s%7s  %s";
+        var lines = new ArrayList<>(List.of(summary() + ":", row.formatted("before", "after", "fail", "error", "point")));
         for (CrashPoint point : points) {
             lines.add(row.formatted(
-                    cell(Attack.BEFORE, point), cell(Attack.AFTER, point), cell(Attack.FAIL, point), point));
+                    cell(Attack.BEFORE, point), cell(Attack.AFTER, point), cell(Attack.FAIL, point), cell(Attack.ERROR, point), point));
         }
         return lines;
     }

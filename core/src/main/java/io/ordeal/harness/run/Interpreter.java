@@ -12,12 +12,17 @@ import io.ordeal.harness.generate.Phases;
 import io.ordeal.harness.generate.ThreadSet;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.Event.Invocation;
 import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.Timeline;
 import io.ordeal.nemesis.cluster.Timeline.Cancellable;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -43,6 +48,11 @@ final class Interpreter {
     private Runnable finished = () -> {};
     private Cancellable wake = () -> {};
     private boolean polling;
+
+    /** Operations that come before those of the generator, which does not learn of them. */
+    private final Deque<Invocation> inserted = new ArrayDeque<>();
+
+    private LongPredicate takesInserted = process -> true;
     private boolean stopped;
 
     Interpreter(
@@ -66,8 +76,17 @@ final class Interpreter {
 
     /** Performs all of {@code operations}; {@code then} runs once, when the last has completed. */
     void drive(Generator operations, Runnable then) {
+        inserted.clear();
         generator = operations;
         finished = then;
+        poll();
+    }
+
+    /** Lets some processes repeat earlier operations, as soon as they are free. Replaces the operations that still wait for that. */
+    void insert(Collection<Invocation> operations, LongPredicate byProcess) {
+        inserted.clear();
+        inserted.addAll(operations);
+        takesInserted = byProcess;
         poll();
     }
 
@@ -96,6 +115,7 @@ final class Interpreter {
         polling = true;
         boolean more = true;
         while (more) {
+            invokeInserted();
             Context context = context();
             more = switch (generator.next(context)) {
                 case Emit(Op op, var ignored)
@@ -125,6 +145,24 @@ final class Interpreter {
         finishWhenIdle();
     }
 
+    @SuppressWarnings("ReferenceEquality") // A generator that is done is replaced by this instance.
+    private void invokeInserted() {
+        for (int thread = 0; thread < workers.size() && !inserted.isEmpty() && generator != NOTHING; thread++) {
+            Worker worker = workers.get(thread);
+            if (worker.free() && takesInserted.test(worker.process())) {
+                Invocation earlier = inserted.removeFirst();
+                var op = new Op(recorder.now(), worker.process(), earlier.f(), earlier.value());
+                worker.reserve(op);
+                refresh(thread);
+                recorder.invoked(op);
+                worker.perform(op, end -> {
+                    completed(op, end);
+                    poll();
+                });
+            }
+        }
+    }
+
     private void invoke(Op op, Generator rest) {
         int thread = context().thread(op.process());
         Worker worker = workers.get(thread);
@@ -132,10 +170,14 @@ final class Interpreter {
         worker.reserve(op);
         refresh(thread);
         generator = updated(rest, invocation);
-        worker.perform(op, end -> completed(op, end));
+        worker.perform(op, end -> {
+            Event completion = completed(op, end);
+            generator = updated(generator, completion);
+            poll();
+        });
     }
 
-    private void completed(Op op, Client.End end) {
+    private Event completed(Op op, Client.End end) {
         refresh((int) (op.process() % workers.size()));
         if (backoff.takeAnswer()) {
             for (int thread = 0; thread < workers.size(); thread++) {
@@ -143,9 +185,7 @@ final class Interpreter {
                 refresh(thread);
             }
         }
-        Event completion = recorder.completed(op, end.result(), end.responder());
-        generator = updated(generator, completion);
-        poll();
+        return recorder.completed(op, end.result(), end.responder());
     }
 
     /** Recording an event may have stopped the run. */

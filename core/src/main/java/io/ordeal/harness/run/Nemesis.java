@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -71,14 +72,14 @@ final class Nemesis {
     private Runnable started = () -> {};
 
     /** @param lag measures how long the harness itself is not scheduled */
-    Nemesis(TestPlan plan, Cluster cluster, Recorder recorder, SchedulingLag lag, SplittableRandom random) {
+    Nemesis(TestPlan plan, Cluster cluster, Recorder recorder, SchedulingLag lag, KeyReads reads, SplittableRandom random) {
         this.plan = plan;
         this.cluster = cluster;
         this.recorder = recorder;
         this.lag = lag;
         this.damaged = RemembersDamage.of(cluster);
         this.random = random;
-        this.ambushes = new Ambushes(cluster, new AmbushFaults(), plan.seed());
+        this.ambushes = new Ambushes(cluster, new AmbushFaults(reads), plan.seed());
         this.supervisor = new Supervisor(cluster, plan.roles(), recorder);
     }
 
@@ -414,6 +415,17 @@ final class Nemesis {
     /** The kills and starts of an ambush wait for no other fault, and do not count as faults of the package {@code kill}. */
     private final class AmbushFaults implements AmbushDriver.Faults {
 
+        private final KeyReads reads;
+
+        AmbushFaults(KeyReads reads) {
+            this.reads = reads;
+        }
+
+        @Override
+        public BooleanSupplier read(NodeName node) {
+            return reads.begin(node);
+        }
+
         @Override
         public List<NodeName> nodes() {
             return cluster.nodes().stream()
@@ -422,7 +434,7 @@ final class Nemesis {
         }
 
         @Override
-        public Consumer<FaultEvidence> beginKill(Fault.Kill kill, String remark) {
+        public Consumer<FaultEvidence> beginKill(Fault kill, String remark) {
             return begin(kill, Optional.of(remark));
         }
 
@@ -433,7 +445,7 @@ final class Nemesis {
         }
 
         @Override
-        public void kill(Fault.Kill kill, Consumer<FaultEvidence> done) {
+        public void kill(Fault kill, Consumer<FaultEvidence> done) {
             cluster.inject(kill, limited(done));
         }
 

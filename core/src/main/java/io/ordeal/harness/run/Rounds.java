@@ -43,6 +43,7 @@ final class Rounds {
     private final Nemesis nemesis;
     private final RoundPlayer player;
     private final RoleAims aims;
+    private final MissingElements missing;
     private final Runnable finished;
     private final Deque<PlannedRound> planned = new ArrayDeque<>();
 
@@ -59,7 +60,8 @@ final class Rounds {
     private int retries;
 
     /** @param finished runs when the time of the faults is over */
-    Rounds(RoundPlayer player, Cluster cluster, Recorder recorder, Runnable finished) {
+    Rounds(RoundPlayer player, Cluster cluster, Recorder recorder, MissingElements missing, Runnable finished) {
+        this.missing = missing;
         this.plan = player.plan;
         this.cluster = cluster;
         this.recorder = recorder;
@@ -98,8 +100,28 @@ final class Rounds {
         }
         operations.run();
         if (last.isEmpty() && !plan.pacing().hasRounds()) {
-            player.after(plan.timeLimit(), this::endOfSchedule);
+            awaitEndOfSchedule(player.elapsed().plus(plan.timeLimit()));
         }
+    }
+
+    private void awaitEndOfSchedule(Duration end) {
+        Duration left = end.minus(player.elapsed());
+        if (loss().isPresent()) {
+            giveUp(loss().orElseThrow());
+        } else if (mayEndAtLoss() && left.compareTo(RoundPause.POLL) > 0) {
+            player.after(RoundPause.POLL, () -> awaitEndOfSchedule(end));
+        } else {
+            player.after(left, this::endOfSchedule);
+        }
+    }
+
+    /** The element may still come back. The run would then be vacuous if it lacked a fault that it requires. */
+    private boolean mayEndAtLoss() {
+        return plan.failFast() && plan.optionalFaults().containsAll(plan.faults());
+    }
+
+    private Optional<RoundPause.Stop> loss() {
+        return missing.loss().filter(ignored -> mayEndAtLoss()).map(why -> new RoundPause.Stop(why, Optional.empty()));
     }
 
     /** Some faults show their effect only when they are healed. */
@@ -151,7 +173,9 @@ final class Rounds {
 
     private void beginRound() {
         dropLateRounds();
-        if (!planned.isEmpty()) {
+        if (loss().isPresent()) {
+            giveUp(loss().orElseThrow());
+        } else if (!planned.isEmpty()) {
             PlannedRound round = planned.removeFirst();
             tried.addAll(packages(round));
             player.at(
@@ -191,9 +215,9 @@ final class Rounds {
 
     /** Some faults show their effect only when they are healed, and a given schedule may lack that heal. So all is healed. */
     private void retry() {
-        Schedule missing = retried();
+        Schedule again = retried();
         retries++;
-        aim(missing, aimed -> {
+        aim(again, aimed -> {
             recorder.recordNemesis(TestRun.PHASE, TestRun.FAULT_RETRY);
             player.beginRound(0, false);
             nemesis.beginRetries();

@@ -193,7 +193,7 @@ final class StrikeChoice {
         if (takesNew) {
             Attack attack = any(ambush.attacks());
             int skip = ambush.pattern().equals(CrashPoint.ANY) ? random.nextInt(CALLS_OF_STEP) : 0;
-            rules.add(new Rule(skip, attack, ambush.pattern()));
+            CrashPoint.alternatives(ambush.pattern()).forEach(pattern -> rules.add(new Rule(skip, attack, pattern)));
             known.stream()
                     .filter(strike -> strike.attack() == attack && !targets.contains(strike))
                     .forEach(spared::add);

@@ -76,6 +76,8 @@ public final class TestRun {
     private final Cluster cluster;
     private final Recorder recorder;
     private final Interpreter interpreter;
+    private final MissingElements missing;
+    private final KeyReads reads;
     private final Nemesis nemesis;
     private final ServiceWatch service;
     private final RoundPlayer player;
@@ -106,12 +108,14 @@ public final class TestRun {
         var random = new SplittableRandom(plan.seed());
         var patience = new Patience(plan);
         this.interpreter = new Interpreter(plan, cluster, clients, recorder, patience, random.split());
-        this.nemesis = new Nemesis(plan, cluster, recorder, lag, random.split());
+        this.missing = new MissingElements(plan);
+        this.reads = new KeyReads(plan, workload, interpreter, recorder, missing);
+        this.nemesis = new Nemesis(plan, cluster, recorder, lag, reads, random.split());
         this.service = new ServiceWatch(cluster::nodes, plan.roles(), this::keepErrors);
         this.player = new RoundPlayer(plan, cluster, recorder, nemesis, service, patience, () -> cutShort);
         this.recovery = new RecoveryPhase(player, interpreter, workload.recovery(plan), () -> cutShort);
         this.cure = () -> new CureTrial(player, cluster, clients, workload, recorder, () -> cutShort);
-        this.rounds = new Rounds(player, cluster, recorder, this::finishOrExtend);
+        this.rounds = new Rounds(player, cluster, recorder, missing, this::finishOrExtend);
     }
 
     /**
@@ -255,6 +259,8 @@ public final class TestRun {
         listener.onEvent(event, responder);
         recovery.add(event);
         successes.add(event);
+        missing.add(event);
+        reads.add(event);
         service.add(event, responder);
         rounds.add(event);
         for (OnlineCheck check : checks) {

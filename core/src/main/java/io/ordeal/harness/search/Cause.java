@@ -19,11 +19,12 @@ import java.util.stream.Stream;
  *
  * @param violation its kind, such as {@code linearizable: stale read}
  * @param needs the kinds of faults that it needs: the names of packages, {@code disk slow} and {@code power failure}
- * @param place a node's first error, or a lost file and the code that wrote it; empty if neither is known
+ * @param place a node's first error, a lost file and the code that wrote it, or a failed call; empty if none is known
  */
 public record Cause(String violation, List<String> needs, String place) {
 
     static final String KILL = "kill";
+    static final String DISK = "disk";
     static final String POWER_FAILURE = "power failure";
 
     private static final String SLOW_DISK = "disk slow";
@@ -41,12 +42,15 @@ public record Cause(String violation, List<String> needs, String place) {
                 .toList();
     }
 
-    /** Returns the kind of a fault. An ambush at crash points counts as the kills that it makes. */
+    /** Returns the kind of a fault. An ambush at crash points counts as the kills that it makes, or else as a fault of disks. */
     static String kind(Fault fault) {
         if (fault instanceof Fault.FailDisks failure && failure.disk() instanceof DiskFault.Slow) {
             return SLOW_DISK;
         }
-        return fault instanceof Fault.CrashPointAmbush ? KILL : fault.packageName();
+        if (fault instanceof Fault.CrashPointAmbush ambush) {
+            return ambush.cutsPower() ? KILL : DISK;
+        }
+        return fault.packageName();
     }
 
     /** Returns the kinds of the faults that took effect. A kill counts as a power failure only if it has lost data. */
@@ -56,6 +60,11 @@ public record Cause(String violation, List<String> needs, String place) {
             if (window.tookEffect()) {
                 kinds.add(kind(window.injection().fault()));
             }
+            // An ambush that a violation has cut short may not have counted its strikes.
+            window.injection()
+                    .strike()
+                    .filter(strike -> strike.attack() == Fault.Attack.ERROR)
+                    .ifPresent(ignored -> kinds.add(DISK));
             if (window.injection().effects().stream().anyMatch(NodeEffect::hasLostData)) {
                 kinds.addAll(List.of(KILL, POWER_FAILURE));
             }

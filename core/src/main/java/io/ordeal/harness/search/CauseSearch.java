@@ -45,6 +45,7 @@ public final class CauseSearch implements Search<Trial, TrialResult> {
     private final boolean goesOn;
     private final Listener listener;
     private final SearchSummary result;
+    private final UntriedPoints untried = new UntriedPoints();
 
     /** The seeds that have begun, and those whose results are in {@link #result}. */
     private long begun;
@@ -96,6 +97,7 @@ public final class CauseSearch implements Search<Trial, TrialResult> {
                 drawn.swarm(),
                 goesOn && number == 1,
                 times,
+                goesOn ? untried.aim(number, known, drawn.without()) : Optional.empty(),
                 drawn.without(),
                 drawn.time(),
                 drawn.schedule()));
@@ -121,6 +123,7 @@ public final class CauseSearch implements Search<Trial, TrialResult> {
                         Optional.of(first + number),
                         false,
                         StoreTimes.UNKNOWN,
+                        Optional.empty(),
                         without,
                         Optional.empty(),
                         Schedule.NONE);
@@ -207,6 +210,7 @@ public final class CauseSearch implements Search<Trial, TrialResult> {
             } else if (!ended.isEmpty() && (isLast || ended.firstKey() == settled)) {
                 settled = ended.firstKey();
                 Failure next = ended.pollFirstEntry().getValue();
+                untried.add(settled, next.result());
                 result.count(settled, next.trial(), next.result());
                 if (next.result().symptom() == null) {
                     settled++;

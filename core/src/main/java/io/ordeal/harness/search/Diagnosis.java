@@ -150,11 +150,11 @@ final class Diagnosis {
     /** An ambush always cuts the power, and so does a kill beside a fault of a disk. Kills take the place of the ambush. */
     private Trial withPlainKills(Trial probe) {
         List<FaultPeriod> faults = new ArrayList<>(FaultPeriod.in(probe.schedule()));
-        if (faults.removeIf(period -> period.fault().fault() instanceof Fault.CrashPointAmbush)) {
+        if (faults.removeIf(period -> period.fault().fault() instanceof Fault.CrashPointAmbush ambush && ambush.cutsPower())) {
             faults.addAll(FaultPeriod.in(Trial.schedule(smallest.symptom().strikes())));
         }
         if (faults.stream().anyMatch(period -> period.fault().fault().isKill())) {
-            faults.removeIf(period -> period.fault().fault().packageName().equals("disk"));
+            faults.removeIf(period -> period.fault().fault() instanceof Fault.FailDisks);
         }
         return probe.with(probe.seed(), time(), FaultPeriod.schedule(faults)).withoutPowerFailures();
     }

@@ -81,11 +81,24 @@ record Places(List<NodeName> members, History history, List<FaultWindow> faults,
                 .findFirst();
     }
 
+    /** Returns the lost files, or else the last call that an ambush has let fail. */
+    List<String> suspects(Redaction redaction) throws IOException {
+        List<String> lost = lostFiles(redaction);
+        return !lost.isEmpty()
+                ? lost
+                : faults.reversed().stream()
+                        .flatMap(fault -> fault.injection().strike().stream())
+                        .limit(1)
+                        .filter(strike -> strike.attack().failsCall())
+                        .map(strike -> "failed " + plain(redaction.apply(strike.point().withoutCode())))
+                        .toList();
+    }
+
     /**
      * Returns the lost files, the latest first. Most power failures cut off the end of a log, so such a file counts only if no file
      * was lost whole. A temporary file counts only if no other was lost.
      */
-    List<String> lostFiles(Redaction redaction) throws IOException {
+    private List<String> lostFiles(Redaction redaction) throws IOException {
         var whole = new ArrayList<String>();
         var parts = new ArrayList<String>();
         var temporary = new ArrayList<String>();

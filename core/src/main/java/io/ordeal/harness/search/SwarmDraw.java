@@ -1,5 +1,6 @@
 package io.ordeal.harness.search;
 
+import io.ordeal.harness.plan.AmbushPackages;
 import io.ordeal.harness.plan.FaultDraw;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.Fault;
@@ -42,12 +43,16 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
             "kill",
             "clock",
             "disk",
+            "ambush",
             "member",
             "upgrade");
 
     /** The same for a single node, where most bugs are in the use of the disk. */
     private static final List<String> OTHERS_OF_ONE_NODE =
-            List.of("disk", "kill", "clock", "disk", "pause", "member", "upgrade");
+            List.of("ambush", "disk", "kill", "ambush", "clock", "disk", "pause", "member", "upgrade");
+
+    /** What {@code ambush} means in a trial without power failures. */
+    private static final Fault ERRORS = Fault.parse("ambush error");
 
     private static final int MOST_PACKAGES = 3;
 
@@ -90,19 +95,25 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
         boolean losesPower = number % 2 != 0
                 && !trial.without().contains(Cause.POWER_FAILURE)
                 && packages.stream().anyMatch(each -> List.of("disk", "ambush").contains(each.name()));
-        List<FaultPackage> chosen = new ArrayList<>(
-                packages(plain.nodes() == 1 ? OTHERS_OF_ONE_NODE : OTHERS, allowed, losesPower, random));
+        boolean hasErrors = hasCrashPoints(plain) && isFree(plain) && !trial.without().contains(Cause.DISK);
+        List<String> usual = (plain.nodes() == 1 ? OTHERS_OF_ONE_NODE : OTHERS)
+                .stream().filter(name -> hasErrors || !name.equals("ambush")).toList();
+        List<FaultPackage> chosen = new ArrayList<>(packages(usual, allowed, losesPower, random));
         if (isSet.test("faults") || chosen.isEmpty()) {
             return plan.faults(packages).build();
         }
         damage(allowed).forEach(chosen::add);
         plan.optionalFaults(FaultPackages.ALL.stream().map(FaultPackage::name).toList());
-        List<NodeName> victims = plain.members().stream()
-                .filter(node -> !plain.roles().isSpared(node))
-                .toList();
-        boolean isFree = !isSet.test("density") && !plain.pacing().storm() && !victims.isEmpty();
+        List<NodeName> victims = victims(plain);
+        boolean isFree = isFree(plain);
         if (isFree && trial.isSurvey() && !named(List.of("partition"), packages).isEmpty()) {
             return survey(plan.faults(List.of()).build(), victims);
+        }
+        boolean mayAmbush = isFree && !named(List.of("ambush"), allowed).isEmpty() && hasCrashPoints(plain);
+        if (mayAmbush && trial.aim().isPresent()) {
+            return ambush(plan.faults(List.of()).build(), trial.aim().orElseThrow());
+        } else if (mayAmbush && !losesPower && chosen.getFirst().name().equals("ambush")) {
+            return ambush(plan.faults(List.of()).build(), ERRORS);
         }
         plan.powerFailures(plain.powerFailures() || losesPower);
         if (isFree && chosen.stream().allMatch(RandomWalk::canDraw) && random.nextInt(3) > 0) {
@@ -111,6 +122,24 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
         boolean restarts = random.nextBoolean();
         chosen.replaceAll(each -> restarts && each.equals(FaultPackages.KILL) ? FaultPackages.RESTART : each);
         return plan.swarmFaults(chosen).build();
+    }
+
+    private static List<NodeName> victims(TestPlan plan) {
+        return plan.members().stream().filter(node -> !plan.roles().isSpared(node)).toList();
+    }
+
+    /** Returns whether the trial may have a schedule of its own. */
+    private boolean isFree(TestPlan plan) {
+        return !isSet.test("density") && !plan.pacing().storm() && !victims(plan).isEmpty();
+    }
+
+    /** The ambushes of Ordeal's own server wait for its events. */
+    private static boolean hasCrashPoints(TestPlan plan) {
+        return !plan.system().equals(TestPlan.DEFAULT_SYSTEM);
+    }
+
+    private static TestPlan ambush(TestPlan calm, Fault ambush) {
+        return calm.with(AmbushPackages.alone(ambush, calm.timeLimit()));
     }
 
     /** Cuts off each node in turn. The outages show which node leads, and how long a failover takes. */
@@ -176,7 +205,8 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
     private List<FaultPackage> packages(
             List<String> usual, List<FaultPackage> allowed, boolean losesPower, SplittableRandom random) {
         List<FaultPackage> main = named(losesPower ? WITH_POWER_FAILURES : usual, allowed);
-        List<FaultPackage> others = named(usual, allowed);
+        // Beside other faults, an ambush cuts the power.
+        List<FaultPackage> others = named(usual, allowed).stream().filter(each -> !each.name().equals("ambush")).toList();
         if (main.isEmpty()) {
             return losesPower ? packages(usual, allowed, false, random) : main;
         }

@@ -89,7 +89,7 @@ public record Symptom(
                         ? OUTAGE
                         : FailureSignature.of(List.of(finding)).orElseThrow().text(),
                 Cause.kinds(before),
-                errors.isEmpty() ? places.lostFiles(redaction) : errors,
+                errors.isEmpty() ? places.suspects(redaction) : errors,
                 !errors.isEmpty(),
                 redaction.apply(sentence(finding, results)),
                 Trial.text(until(injected.schedule(), seen, end)),
@@ -141,7 +141,7 @@ public record Symptom(
     private static Schedule strikes(List<FaultWindow> windows) {
         var steps = new ArrayList<ScheduledFault>();
         for (FaultWindow window : windows) {
-            if (window.injection().strike().isPresent()) {
+            if (window.injection().strike().isPresent() && window.injection().fault() instanceof Fault.Kill) {
                 var victims = new Target.Nodes(window.injection().nodes());
                 steps.add(new ScheduledFault(millis(window.from()), new Fault.Kill(victims)));
                 steps.add(new ScheduledFault(millis(window.from()).plusMillis(100), new Fault.Start()));

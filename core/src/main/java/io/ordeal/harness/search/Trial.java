@@ -2,6 +2,7 @@ package io.ordeal.harness.search;
 
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.Durations;
+import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.schedule.FaultPackage;
 import io.ordeal.nemesis.schedule.Schedule;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param swarm the number from which it draws its faults, its load and its pace; empty if it has those of the test
  * @param isSurvey whether it cuts off each node in turn, in place of the faults that it would draw
  * @param times what earlier trials have shown
+ * @param aim an ambush at points that earlier trials have attacked least, in place of the faults that it would draw
  * @param without the {@linkplain Cause#needs kinds of faults} that it avoids
  * @param time replaces the time limit of the test
  * @param schedule replaces the faults; it comes with a time
@@ -26,6 +28,7 @@ public record Trial(
         Optional<Long> swarm,
         boolean isSurvey,
         StoreTimes times,
+        Optional<Fault> aim,
         List<String> without,
         Optional<Duration> time,
         Schedule schedule) {
@@ -38,24 +41,24 @@ public record Trial(
 
     /** Returns the trial that runs a test as it is written. */
     public static Trial plain(long seed) {
-        return new Trial(seed, Optional.empty(), false, StoreTimes.UNKNOWN, List.of(), Optional.empty(), Schedule.NONE);
+        return new Trial(seed, Optional.empty(), false, StoreTimes.UNKNOWN, Optional.empty(), List.of(), Optional.empty(), Schedule.NONE);
     }
 
     /** Returns a trial that draws a few kinds of faults, its load and its pace. */
     public static Trial swarm(long seed, List<String> without) {
-        return new Trial(seed, Optional.of(seed), false, StoreTimes.UNKNOWN, without, Optional.empty(), Schedule.NONE);
+        return new Trial(seed, Optional.of(seed), false, StoreTimes.UNKNOWN, Optional.empty(), without, Optional.empty(), Schedule.NONE);
     }
 
     /** Returns a trial with the same load, and with these faults at fixed times. */
     public Trial with(long otherSeed, Duration limit, Schedule faults) {
-        return new Trial(otherSeed, swarm, isSurvey, times, without, Optional.of(limit), faults);
+        return new Trial(otherSeed, swarm, isSurvey, times, aim, without, Optional.of(limit), faults);
     }
 
     /** Returns this trial with kills that lose no data. */
     Trial withoutPowerFailures() {
         List<String> more =
                 Stream.concat(without.stream(), Stream.of(Cause.POWER_FAILURE)).toList();
-        return new Trial(seed, swarm, isSurvey, times, more, time, schedule);
+        return new Trial(seed, swarm, isSurvey, times, aim, more, time, schedule);
     }
 
     public boolean isPlain() {
@@ -101,6 +104,7 @@ public record Trial(
         var parts = new ArrayList<String>();
         swarm.ifPresent(number -> parts.add((isSurvey ? "survey " : "swarm ") + number));
         parts.addAll(times.parts());
+        aim.ifPresent(ambush -> parts.add(ambush.text()));
         without.forEach(kind -> parts.add("without " + kind));
         time.ifPresent(limit -> parts.add("for " + Durations.write(limit)));
         parts.addAll(steps(schedule));
@@ -132,6 +136,7 @@ public record Trial(
         Optional<Long> swarm = Optional.empty();
         Optional<Duration> time = Optional.empty();
         StoreTimes times = StoreTimes.UNKNOWN;
+        Optional<Fault> aim = Optional.empty();
         var without = new ArrayList<String>();
         var steps = new ArrayList<String>();
         for (String part : text.split(";", -1)) {
@@ -144,6 +149,7 @@ public record Trial(
                             new StoreTimes(0, Durations.read(words[1]).toMillis(), ""));
                 case "leader" -> times = times.plus(new StoreTimes(0, 0, words[1]));
                 case "swarm", "survey" -> swarm = Optional.of(Long.valueOf(words[1]));
+                case "ambush" -> aim = Optional.of(Fault.parse(part.strip()));
                 case "without" -> without.add(words[1]);
                 case "for" -> time = Optional.of(Durations.read(words[1]));
                 default -> steps.add(words[0].equals(PLAIN) ? "" : part);
@@ -153,6 +159,6 @@ public record Trial(
         if (time.isEmpty() && !schedule.faults().isEmpty()) {
             throw new IllegalArgumentException("faults need a time, such as 'for 5s'");
         }
-        return new Trial(seed, swarm, text.strip().startsWith("survey"), times, without, time, schedule);
+        return new Trial(seed, swarm, text.strip().startsWith("survey"), times, aim, without, time, schedule);
     }
 }

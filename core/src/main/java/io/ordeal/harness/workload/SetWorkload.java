@@ -4,6 +4,7 @@ import io.ordeal.harness.generate.Draw;
 import io.ordeal.harness.generate.EachThread;
 import io.ordeal.harness.generate.Following;
 import io.ordeal.harness.generate.Generator;
+import io.ordeal.harness.generate.Limit;
 import io.ordeal.harness.generate.Mix;
 import io.ordeal.harness.generate.NewElements;
 import io.ordeal.harness.generate.Phases;
@@ -32,6 +33,11 @@ public final class SetWorkload extends NamedWorkload {
 
     /** Pause between two attempts of a client to find what is missing. */
     private static final Duration REPLICATION = Duration.ofMillis(500);
+
+    /** After this many attempts, the element is probably lost, and the pause is longer. */
+    private static final int QUICK_READS = 10;
+
+    private static final Duration LATE_REPLICATION = Duration.ofSeconds(2);
 
     private final boolean linearizable;
 
@@ -88,7 +94,9 @@ public final class SetWorkload extends NamedWorkload {
         var additions = new Additions(plan.concurrency(), new TreeMap<>(), new TreeMap<>());
         RecoveryRequest untilComplete = (set, thread) -> new While(
                 () -> additions.areMissing(set, thread),
-                new Stagger(REPLICATION, new KeyedValue(set, null).repeat("read")));
+                Phases.of(
+                        new Limit(QUICK_READS, new Stagger(REPLICATION, new KeyedValue(set, null).repeat("read"))),
+                        new Stagger(LATE_REPLICATION, new KeyedValue(set, null).repeat("read"))));
         Generator again = EachThread.of(
                 thread -> RecoveryRequest.all(used.toRead(thread, used.current(0)), thread, untilComplete));
         return new Following(

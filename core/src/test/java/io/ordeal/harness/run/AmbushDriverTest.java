@@ -16,12 +16,15 @@ import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.op.Event;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.fault.CrashPoint;
+import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.fault.Strike;
 import io.ordeal.nemesis.schedule.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Ambushes at crash points, on nodes that only pretend to have disks. */
@@ -70,21 +73,65 @@ class AmbushDriverTest {
         RunResults results = RunAnalysis.analyze(plan, workload, History.of(events), inside, Limits.standard());
         assertThat(results.crashPoints().strikes())
                 .as("seed %s", plan.seed())
-                .isEqualTo(cluster.strikes.stream().collect(groupingBy(strike -> strike, counting())));
+                .isEqualTo(cluster.strikes.stream().collect(groupingBy(strike -> recorded(plan, strike), counting())));
         assertThat(cluster.isAtRest()).as("seed %s", plan.seed()).isEqualTo(!breaksVictims);
         assertThat(cluster.mostVictims).as("seed %s", plan.seed()).isOne();
         return new Outcome(cluster, results);
     }
 
+    private static Strike recorded(TestPlan plan, Strike seen) {
+        return plan.schedule().faults().getFirst().fault().text().startsWith("ambush error")
+                ? new Strike(Fault.Attack.ERROR, seen.point())
+                : seen;
+    }
+
+    /** Returns the faults and the reads of a run, such as {@code kill}, {@code start} and {@code read r1 n2}. */
+    private static String course(Outcome run) {
+        var steps = new ArrayList<String>();
+        for (Event event : run.results().history().events()) {
+            if (event instanceof Event.Disturbance entry) {
+                NemesisEvent.of(entry)
+                        .filter(fault -> fault.ended() && fault.fault() instanceof Fault.OnNodes)
+                        .ifPresent(fault -> steps.add(fault.fault().text()));
+            } else if (event instanceof Event.Completion end && end.outcome() == io.ordeal.histories.op.Outcome.OK) {
+                steps.add(Answers.request(end) + " n" + (end.process() % 3 + 1));
+            }
+        }
+        return String.join("; ", steps);
+    }
+
+    @Test
+    void victimAnswersForEveryKeyBeforeTheNextStrike() {
+        String course = course(run(plan(1, 30).keys(4).build().with(Schedule.parse("12s ambush after sync snap.tmp"))));
+
+        List<MatchResult> looks = Pattern.compile("start (n.)(.*?)(?=; kill)").matcher(course).results().toList();
+        assertThat(looks).hasSizeGreaterThan(3).allSatisfy(look -> {
+            for (int key = 0; key < 4; key++) {
+                assertThat(look.group(2)).contains("read r%s %s".formatted(key, look.group(1)));
+            }
+        });
+    }
+
+    @Test
+    void errorIsFollowedByReadsAndACleanRestartAndAlsoHitsStarts() {
+        Outcome run = run(scheduled("1s ambush error sync log or truncate log"));
+
+        assertThat(run.results().verdict()).isEqualTo(Verdict.VALID);
+        assertThat(run.results().crashPoints().strikes().keySet())
+                .extracting(Strike::text)
+                .containsExactly("error sync log", "error truncate log");
+        assertThat(course(run)).doesNotContain("kill").containsPattern("read r0 (n.);.* terminate \\1;.* start \\1");
+    }
+
     @Test
     void triesEveryAttackAtEveryPointThatRecurs() {
-        Outcome run = run(plan(1, 60).build());
+        Outcome run = run(plan(1, 120).build());
 
         assertThat(run.results().verdict()).isEqualTo(Verdict.VALID);
         assertThat(run.results().crashPoints().unattacked())
                 .containsExactly(new CrashPoint(TrappedCluster.FIRST_START));
         assertThat(run.finding("points").summary())
-                .startsWith("6 of 7 crash points attacked, in 18 of 21 ways")
+                .startsWith("6 of 7 crash points attacked, in 18 of 28 ways")
                 .endsWith("; not attacked: create log");
         assertThat(run.finding("power").summary()).startsWith("kills were power failures");
     }
@@ -92,7 +139,7 @@ class AmbushDriverTest {
     @Test
     void shortRunsOfConsecutiveSeedsCoverAllTogether() {
         CrashPointCoverage all = CrashPointCoverage.NONE;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < 2 * SEEDS; seed++) {
             CrashPointCoverage one = run(plan(seed, 10).build()).results().crashPoints();
             assertThat(one.strikes()).hasSizeLessThan(18);
             all = all.plus(one);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,7 +62,7 @@ class CauseSearchTest {
         return plan.schedule().faults().stream()
                 .map(step -> step.fault())
                 .filter(fault -> !fault.isHeal())
-                .flatMap(fault -> fault instanceof Fault.CrashPointAmbush
+                .flatMap(fault -> (fault instanceof Fault.CrashPointAmbush ambush && ambush.cutsPower())
                                 || (fault instanceof Fault.Kill && plan.kills().isPowerFailure())
                         ? Stream.of(Cause.KILL, Cause.POWER_FAILURE)
                         : Stream.of(Cause.kind(fault)))
@@ -76,6 +77,7 @@ class CauseSearchTest {
         final Set<String> kept = ConcurrentHashMap.newKeySet();
         final List<Cause> bugs;
         final double chance;
+        Map<String, Map<String, Long>> points = Map.of();
 
         Store(double chance, Cause... bugs) {
             this.chance = chance;
@@ -112,7 +114,7 @@ class CauseSearchTest {
                     kinds,
                     "",
                     List.of(),
-                    Map.of(),
+                    points,
                     new StoreTimes(100, 2000, "n2"),
                     trial.text(),
                     name));
@@ -138,6 +140,26 @@ class CauseSearchTest {
 
     private static List<Cause> causes(List<SearchSummary.Found> found) {
         return found.stream().map(SearchSummary.Found::cause).toList();
+    }
+
+    @Test
+    void someSeedsWaitForThePointsThatNoSeedHasAttacked() throws IOException {
+        var store = new Store(1);
+        store.points = new TreeMap<>(Map.of("sync log", Map.of("before", 9L, "error", 9L)));
+        LongStream.range(0, 20).forEach(each -> store.points.put("rename " + (char) ('a' + each), Map.of()));
+        store.search(1, 3, true);
+
+        List<Trial> aimed = store.trials.stream().filter(trial -> trial.aim().isPresent()).toList();
+        assertThat(aimed).allMatch(trial -> Trial.parse(trial.seed(), trial.text()).equals(trial));
+        for (String attack : List.of("ambush error ", "ambush crash-point ")) {
+            assertThat(aimed.stream()
+                            .map(trial -> plan(trial, Set.of()).schedule().faults().getFirst().fault().text())
+                            .filter(text -> text.startsWith(attack))
+                            .flatMap(text -> Stream.of(text.substring(attack.length()).split(" or ", -1)))
+                            .distinct())
+                    .hasSize(20)
+                    .doesNotContain("sync log");
+        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.ordeal.harness.shrink;
 
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.nemesis.fault.CrashPoint;
-import io.ordeal.nemesis.fault.Fault.Attack;
 import io.ordeal.nemesis.fault.Fault.CrashPointAmbush;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.schedule.ScheduledFault;
@@ -28,7 +27,7 @@ final class NarrowerAmbush {
                 .filter(_ -> ambush.pattern().startsWith("*"))
                 .map(call -> new CrashPointAmbush(
                         ambush.attack(), call.word() + ambush.pattern().substring(1)));
-        Stream<CrashPointAmbush> attacks = Stream.of(Attack.values())
+        Stream<CrashPointAmbush> attacks = ambush.attacks().stream()
                 .filter(_ -> ambush.attack().isEmpty())
                 .map(attack -> new CrashPointAmbush(Optional.of(attack), ambush.pattern()));
         return Stream.concat(calls, attacks);

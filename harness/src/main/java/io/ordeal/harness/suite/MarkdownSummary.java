@@ -119,15 +119,16 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
     private void crashPoints(String system, CrashPointCoverage coverage) {
         paragraph("\n### Crash points of %s".formatted(escaped(system)));
         paragraph(coverage.summary() + ".");
-        line("| point | before | after | fail |");
-        line("|---|---|---|---|");
+        line("| point | before | after | fail | error |");
+        line("|---|---|---|---|---|");
         for (CrashPoint point : coverage.points()) {
-            line("| %s | %s | %s | %s |"
+            line("| %s | %s | %s | %s | %s |"
                     .formatted(
                             escaped(point.name()),
                             coverage.cell(Attack.BEFORE, point),
                             coverage.cell(Attack.AFTER, point),
-                            coverage.cell(Attack.FAIL, point)));
+                            coverage.cell(Attack.FAIL, point),
+coverage.cell(Attack.ERROR, point)));
         }
     }
 

@@ -92,10 +92,10 @@ class CrashPointsControl {
     /** Requires the points of the correct store. Strikes may keep it from the others for a whole run. */
     static void assertPoints(Run run) throws IOException {
         assertThat(new RunFolder(run.folder()).readCrashPoints().points())
-                .map(point -> point.name().replace("NONE-set-eventual-N-N", "SET"))
+                .map(point -> point.withoutCode().replace("NONE-set-eventual-N-N", "SET"))
                 .contains("create SET", "create SET/log", "sync .", "sync SET", "sync SET/checkpoint", "sync SET/log")
                 .filteredOn(name -> name.contains("SET/"))
-                .allMatch(name -> name.matches("(create|sync|truncate) SET/(log|log.tmp|checkpoint|checkpoint-N.tmp)"
+                .allMatch(name -> name.matches("(create|sync|truncate|write) SET/(log|log.tmp|checkpoint|checkpoint-N.tmp)"
                         + "|rename SET/(log|checkpoint)"));
     }
 

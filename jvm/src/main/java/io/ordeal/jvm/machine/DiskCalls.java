@@ -148,7 +148,7 @@ final class DiskCalls implements Disks {
     }
 
     private static boolean fails(Optional<Strike> strike) {
-        return strike.filter(it -> it.attack() == Attack.FAIL).isPresent();
+        return strike.filter(it -> it.attack().failsCall()).isPresent();
     }
 
     /**
@@ -160,7 +160,9 @@ final class DiskCalls implements Disks {
         Optional<Strike> strike = place.flatMap(it -> pass(kind, it));
         cutPower(Attack.BEFORE, strike);
         if (fails(strike)) {
-            throw new Failure(kind == CrashPoint.Call.CREATE);
+            throw kind == CrashPoint.Call.WRITE
+                    ? new IOException("No space left on device")
+                    : new Failure(kind == CrashPoint.Call.CREATE);
         }
         try {
             return call.run();
@@ -335,8 +337,11 @@ final class DiskCalls implements Disks {
         tell(length == Long.MAX_VALUE ? "copies a file to" : "writes " + length + " bytes to", open.place);
         long from = open.file.mode().appends() ? open.file.length() : position;
         disks.beforeWrite(open.place.host, () -> open.file.needsSpace(from, length));
-        long count = open.file.write(from, length, call);
-        open.history.add(Action.WRITE, Long.toString(count));
+        long count = atPoint(CrashPoint.Call.WRITE, Optional.of(open.present), () -> {
+            long done = open.file.write(from, length, call);
+            open.history.add(Action.WRITE, Long.toString(done));
+            return done;
+        });
         simulation.decisions().wrote(simulation, open.place.shown, open.file, from, count);
         FileTimes.changed(descriptor, millis());
         if (count > 0 && open.file.mode().synchronous()) {

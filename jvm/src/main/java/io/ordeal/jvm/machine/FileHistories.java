@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,9 +23,6 @@ final class FileHistories {
     private static final int MOST = 5000;
 
     private static final int FRAMES = 8;
-
-    private static final Pattern NOT_OF_PROGRAM = Pattern.compile(
-            "(java|javax|jdk|sun|io[.]ordeal[.]jvm[.](machine|hook|statics))[.]|io[.]ordeal[.]jvm[.]ProgramHost");
 
     private final ProgramSimulation simulation;
     private final Path root;
@@ -204,7 +200,7 @@ final class FileHistories {
 
     private static String line(Action action, Step step) {
         Stream<String> frames = Stream.of(step.stack.getStackTrace())
-                .filter(frame -> !NOT_OF_PROGRAM.matcher(frame.getClassName()).lookingAt())
+                .filter(frame -> ProgramFrames.isOfProgram(frame.getClassName()))
                 .limit(FRAMES)
                 .map(frame -> new StackTraceElement(
                                 frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())

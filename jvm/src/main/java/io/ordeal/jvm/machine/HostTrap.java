@@ -2,7 +2,6 @@ package io.ordeal.jvm.machine;
 
 import io.ordeal.jvm.disk.RecordedLosses;
 import io.ordeal.nemesis.fault.CrashPoint;
-import io.ordeal.nemesis.fault.Fault.Attack;
 import io.ordeal.nemesis.fault.Strike;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +22,9 @@ public final class HostTrap {
     /** Files with random names have a new point each. Further ones are attacked, but not counted. */
     private static final int MOST_POINTS = 512;
 
+    /** Code that has made a call for this many paths gets one point for all further ones. */
+    private static final int MOST_PATHS = 4;
+
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private final List<Rule> rules = new ArrayList<>();
     private final Set<String> spared = new TreeSet<>();
@@ -31,6 +33,12 @@ public final class HostTrap {
 
     /** Naming a point is slow, and most calls are syncs of a few files. */
     private final Map<String, CrashPoint> named = new HashMap<>();
+
+    /** The points of each call and its code. */
+    private final Map<String, Set<CrashPoint>> paths = new HashMap<>();
+
+    /** Writes are frequent, so they count only from the first look of an ambush. */
+    private boolean countsWrites;
 
     private static final class Rule {
 
@@ -49,6 +57,7 @@ public final class HostTrap {
 
     /** Returns how often each point was passed. */
     public SortedMap<String, Long> counts() {
+        countsWrites = true;
         return new TreeMap<>(counts);
     }
 
@@ -89,24 +98,39 @@ public final class HostTrap {
 
     /** @param path relative to the data folder */
     Optional<Strike> pass(CrashPoint.Call call, String path) {
-        if (named.size() > MOST_POINTS) {
+        if (call == CrashPoint.Call.WRITE && !countsWrites) {
+            return Optional.empty();
+        } else if (named.size() > MOST_POINTS) {
             named.clear();
         }
-        return pass(named.computeIfAbsent(call.name() + path, _ -> CrashPoint.of(call, path)));
+        String code = ProgramFrames.callingCode();
+        CrashPoint exact = named.computeIfAbsent(call.name() + code + " " + path, _ -> CrashPoint.of(call, path).by(code));
+        Set<CrashPoint> known = paths.computeIfAbsent(call.name() + code, _ -> new TreeSet<>());
+        if (known.size() < MOST_PATHS || (!known.contains(exact) && isAskedFor(exact))) {
+            known.add(exact);
+        }
+        return pass(exact, known.contains(exact) ? exact : exact.withAnyPath());
     }
 
-    /** Counts a call, and returns the strike that it gets. */
-    Optional<Strike> pass(CrashPoint point) {
+    /** Returns whether a rule waits for this path in particular. */
+    private boolean isAskedFor(CrashPoint exact) {
+        return rules.stream()
+                .map(rule -> rule.wanted.point().name())
+                .anyMatch(pattern -> exact.matches(pattern) && !exact.withAnyPath().matches(pattern));
+    }
+
+    /** Counts a call under a point, and returns the strike that it gets. Rules look at its exact point. */
+    private Optional<Strike> pass(CrashPoint exact, CrashPoint point) {
         if (counts.size() < MOST_POINTS || counts.containsKey(point.name())) {
             counts.merge(point.name(), 1L, Long::sum);
         }
         for (Rule rule : rules) {
-            var strike = new Strike(rule.wanted.attack(), point);
-            if (!spared.contains(strike.text())
-                    && point.matches(rule.wanted.point().name())
+            var strike = new Strike(rule.wanted.attack(), exact);
+            if (exact.matches(rule.wanted.point().name())
+                    && !spared.contains(new Strike(strike.attack(), point).text())
                     && rule.skip-- <= 0) {
                 rules.clear();
-                struck = Optional.of(strike).filter(_ -> strike.attack() == Attack.FAIL);
+                struck = Optional.of(strike).filter(_ -> strike.attack().failsCall());
                 return Optional.of(strike);
             }
         }

@@ -55,7 +55,12 @@ public interface CrashPointTraps {
      */
     record Passes(Activity activity, long starts, SortedMap<CrashPoint, Long> counts) {}
 
-    /** Lets {@code skip} calls pass whose point {@linkplain CrashPoint#matches matches}, and attacks the next one. */
+    /**
+     * Lets {@code skip} calls pass whose point {@linkplain CrashPoint#matches matches}, and attacks the next one.
+     *
+     * @param attack never {@code ERROR}, which is {@code FAIL} for a trap
+     * @param pattern has no alternatives
+     */
     record Rule(int skip, Attack attack, String pattern) {}
 
     /**

@@ -39,7 +39,7 @@ final class AmbushNotation {
         String occasions =
                 Arrays.stream(Occasion.values()).map(FaultNotation::word).collect(joining(", "));
         return new IllegalArgumentException(
-                "unknown occasion '%s': must be one of %s, %s, or before, after or fail with a crash point such as rename snap/N.snap"
+                "unknown occasion '%s': must be one of %s, %s, or before, after, fail or error with a crash point such as rename snap/N.snap"
                         .formatted(text, occasions, ANY_ATTACK));
     }
 }

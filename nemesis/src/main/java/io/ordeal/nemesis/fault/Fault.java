@@ -91,14 +91,19 @@ public sealed interface Fault {
             pattern = CrashPoint.pattern(pattern);
         }
 
-        /** All attacks at all points. */
+        /** All attacks that end in a power failure, at all points. */
         public CrashPointAmbush() {
             this(Optional.empty(), CrashPoint.ANY);
         }
 
         /** Returns the attacks that it may make. */
         public List<Attack> attacks() {
-            return attack.map(List::of).orElse(List.of(Attack.values()));
+            return attack.map(List::of).orElse(List.of(Attack.BEFORE, Attack.AFTER, Attack.FAIL));
+        }
+
+        /** Returns whether its strikes end in power failures, and not in clean restarts. */
+        public boolean cutsPower() {
+            return !attacks().contains(Attack.ERROR);
         }
     }
 
@@ -109,7 +114,14 @@ public sealed interface Fault {
         /** The call takes effect, and the power fails before it returns. */
         AFTER,
         /** The call fails, and the power fails a moment later. */
-        FAIL;
+        FAIL,
+        /** The call fails, and the node goes on. Clients read every key, and then the node is restarted cleanly. */
+        ERROR;
+
+        /** Returns whether it lets the call fail. */
+        public boolean failsCall() {
+            return this == FAIL || this == ERROR;
+        }
 
         /** Returns its name in schedules. */
         public String word() {

@@ -4,6 +4,7 @@ import io.ordeal.nemesis.fault.Fault.Attack;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 
 /** An attack at a crash point. */
 public record Strike(Attack attack, CrashPoint point) implements Comparable<Strike> {
@@ -25,9 +26,14 @@ public record Strike(Attack attack, CrashPoint point) implements Comparable<Stri
         return ambush.attacks().contains(attack) && point.matches(ambush.pattern());
     }
 
+    /** Returns it at the point under which its call is counted. A strike names its exact path, even if that has no point of its own. */
+    public Strike among(Set<CrashPoint> points) {
+        return points.contains(point) || !points.contains(point.withAnyPath()) ? this : new Strike(attack, point.withAnyPath());
+    }
+
     /** Returns whether it may drop data in the middle of a file, as a failed sync does on Linux. */
     public boolean isFailedSync() {
-        return attack == Attack.FAIL && point.isSync();
+        return attack.failsCall() && point.isSync();
     }
 
     /** Returns it as it follows {@code ambush} in a schedule, such as {@code before rename snap/N.snap}. */
@@ -35,7 +41,7 @@ public record Strike(Attack attack, CrashPoint point) implements Comparable<Stri
         return attack.word() + " " + point;
     }
 
-    /** Returns it as the cause of a power failure, such as {@code (ambush before rename snap/N.snap)}. */
+    /** Returns it as the cause of a kill, such as {@code (ambush before rename snap/N.snap)}. */
     public String cause() {
         return "(ambush " + text() + ")";
     }

@@ -37,6 +37,21 @@ class CrashPointTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sync log                       | true
+            sync *g                        | true
+            sync *force                    | false
+            sync * by Wal.*                | true
+            sync log by Disk.force         | false
+            rename * or sync log           | true
+            rename * or sync log by Log.*  | false
+            """)
+    void patternNamesCodeOrMatchesAny(String pattern, boolean matches) {
+        assertThat(CrashPoint.of(Call.SYNC, "log").by("Wal.rotate/Disk.force").matches(pattern))
+                .isEqualTo(matches);
+    }
+
     private static String word(SplittableRandom random, String letters) {
         var word = new StringBuilder();
         random.ints(random.nextInt(6), 0, letters.length()).forEach(i -> word.append(letters.charAt(i)));
@@ -51,6 +66,8 @@ class CrashPointTest {
             ambush crash-point rename                  | ambush crash-point rename *
             ambush Before RENAME  db/CURRENT           | ambush before rename db/CURRENT
             ambush fail * snap/00012.snap              | ambush fail * snap/N.snap
+            ambush error write 7.log  by V2.flush      | ambush error write N.log by V2.flush
+            ambush after sync or or rename by or sync  | ambush after sync or or rename by or sync *
             ambush Victory                             | ambush victory
             """)
     void ambushIsWrittenInOneForm(String text, String written) {
@@ -60,11 +77,11 @@ class CrashPointTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ambush before fsync log        | unknown call 'fsync': must be one of sync, rename, delete, create, truncate or *
+            ambush before fsync log        | unknown call 'fsync': must be one of sync, rename, delete, create, truncate, write or *
             ambush before sync /data/log   | '/data/log' must be a path within the data folder
             ambush before sync log[0-9]    | 'log[0-9]' may have only letters
             ambush before rename a b       | 'a b' may have only letters
-            ambush during sync log         | crash-point, or before, after or fail with a crash point
+            ambush during sync log         | crash-point, or before, after, fail or error with a crash point
             """)
     void ambushThatCouldNeverStrikeIsRefused(String text, String message) {
         assertThatIllegalArgumentException().isThrownBy(() -> Fault.parse(text)).withMessageContaining(message);

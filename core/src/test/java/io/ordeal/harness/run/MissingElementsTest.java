@@ -1,0 +1,117 @@
+package io.ordeal.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ordeal.harness.client.Client;
+import io.ordeal.harness.client.Result;
+import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.TestPlan;
+import io.ordeal.harness.workload.KeyedValue;
+import io.ordeal.harness.workload.SetWorkload;
+import io.ordeal.histories.op.Event;
+import io.ordeal.nemesis.schedule.Schedule;
+import io.ordeal.nemesis.topology.NodeName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Runs of sets whose reads may be late, on a store that shows or hides each element by a rule. */
+class MissingElementsTest {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final Visibility LOSES_AT_FIVE = (_, added, now) -> now < 5 * SECOND || added > 5 * SECOND;
+
+    private interface Visibility {
+        boolean shows(NodeName node, long added, long now);
+    }
+
+    private record Addition(KeyedValue value, long time) {}
+
+    private record SetClient(FakeCluster cluster, NodeName node, List<Addition> all, Visibility rule)
+            implements Client {
+
+        @Override
+        public void perform(Op op, Consumer<End> ended) {
+            KeyedValue asked = KeyedValue.of(op.value());
+            long now = cluster.timeline().nanos();
+            Object answer = op.value();
+            if (op.f().equals("add")) {
+                all.add(new Addition(asked, now));
+            } else {
+                answer = List.of(
+                        asked.key(),
+                        all.stream()
+                                .filter(each -> each.value().key().equals(asked.key()))
+                                .filter(each -> rule.shows(node, each.time(), now))
+                                .map(each -> Objects.requireNonNull(each.value().value()))
+                                .toList());
+            }
+            var end = new End(Result.ok(answer), State.CONNECTED, Optional.empty());
+            cluster.timeline().schedule(Duration.ofMillis(3), () -> ended.accept(end));
+        }
+
+        @Override
+        public Result giveUp(String why) {
+            throw new AssertionError("each operation is answered at once");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static TestPlan.Builder plan() {
+        return TestPlan.builder()
+                .system("shop.yaml")
+                .nodes(3)
+                .keys(1)
+                .concurrency(3)
+                .rate(80)
+                .timeLimit(Duration.ofSeconds(30))
+                .faults("pause")
+                .optionalFaults(List.of("pause"))
+                .seed(1);
+    }
+
+    /** Returns when the faults were given up. */
+    private static Optional<Event> stop(TestPlan plan, Visibility rule) {
+        var cluster = new FakeCluster(plan.nodes(), FakeCluster.Flaw.NONE, 1);
+        var all = new ArrayList<Addition>();
+        var events = new ArrayList<Event>();
+        TestRun.perform(
+                plan,
+                new SetWorkload(false),
+                cluster,
+                node -> new SetClient(cluster, node, all, rule),
+                events::add,
+                Optional::empty);
+        return events.stream().filter(event -> event.f().equals(TestRun.STOP)).findFirst();
+    }
+
+    @Test
+    void faultsEndWhenNoNodeHasAnElement() {
+        TestPlan scheduled = plan().build().with(Schedule.parse("20s pause n1\n21s resume"));
+        assertThat(stop(scheduled, LOSES_AT_FIVE).orElseThrow().time()).isBetween(7 * SECOND, 9 * SECOND);
+
+        assertThat(stop(plan().build(), LOSES_AT_FIVE).orElseThrow().value())
+                .asString()
+                .matches("no node has the acknowledged element \\S+ of set-eventual-0");
+    }
+
+    @Test
+    void faultsGoOnIfTheyAreRequiredOrWithoutFailFast() {
+        assertThat(stop(plan().optionalFaults(List.of()).build(), LOSES_AT_FIVE)).isEmpty();
+        assertThat(stop(plan().failFast(false).build(), LOSES_AT_FIVE)).isEmpty();
+    }
+
+    @Test
+    void faultsGoOnIfReadsAreOnlyLate() {
+        assertThat(stop(plan().build(), (_, added, now) -> now - added > 4 * SECOND))
+                .isEmpty();
+        assertThat(stop(plan().build(), (node, added, now) -> node.value().equals("n1") || now - added > 9 * SECOND))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,78 @@
+package io.ordeal.jvm.machine;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+
+/** Tells the frames of a program from the frames of the JDK and of the simulation. */
+final class ProgramFrames {
+
+    private static final List<String> OTHERS = List.of(
+            "java.",
+            "javax.",
+            "jdk.",
+            "sun.",
+            "io.ordeal.jvm.machine.",
+            "io.ordeal.jvm.hook.",
+            "io.ordeal.jvm.statics.",
+            "io.ordeal.jvm.ProgramHost");
+
+    /** The innermost class is often a wrapper of files, which all steps of a store share. */
+    private static final int CLASSES = 2;
+
+    private static final String LAMBDA = "lambda$";
+
+    private ProgramFrames() {}
+
+    static boolean isOfProgram(String type) {
+        for (String other : OTHERS) {
+            if (type.startsWith(other)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns the innermost classes of the program on this thread's stack, each with the method by which it was entered, such as {@code
+     * Wal.rotate/Disk.force}.
+     */
+    static String callingCode() {
+        return StackWalker.getInstance().walk(stack -> callingCode(stack.iterator()));
+    }
+
+    private static String callingCode(Iterator<StackFrame> frames) {
+        var entries = new ArrayDeque<StackFrame>();
+        while (frames.hasNext()) {
+            StackFrame frame = frames.next();
+            if (isOfProgram(frame.getClassName())) {
+                if (!entries.isEmpty() && type(entries.getFirst()).equals(type(frame))) {
+                    entries.removeFirst();
+                } else if (entries.size() == CLASSES) {
+                    break;
+                }
+                entries.addFirst(frame);
+            }
+        }
+        return String.join("/", entries.stream().map(frame -> type(frame) + "." + method(frame)).toList());
+    }
+
+    /** A nested class counts as its outer one. */
+    private static String type(StackFrame frame) {
+        String name = frame.getClassName();
+        int from = name.lastIndexOf('.') + 1;
+        int nested = name.indexOf('$', from + 1);
+        return name.substring(from, nested < 0 ? name.length() : nested);
+    }
+
+    /** A lambda counts as the method that has it. */
+    private static String method(StackFrame frame) {
+        String name = frame.getMethodName();
+        int number = name.lastIndexOf('$');
+        if (name.startsWith(LAMBDA) && number > LAMBDA.length()) {
+            return name.substring(LAMBDA.length(), number);
+        }
+        return name.startsWith("<") ? "new" : name;
+    }
+}
