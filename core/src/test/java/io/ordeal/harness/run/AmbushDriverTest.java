@@ -125,7 +125,7 @@ class AmbushDriverTest {
 
     @Test
     void triesEveryAttackAtEveryPointThatRecurs() {
-        Outcome run = run(plan(1, 120).build());
+        Outcome run = run(plan(2, 60).build());
 
         assertThat(run.results().verdict()).isEqualTo(Verdict.VALID);
         assertThat(run.results().crashPoints().unattacked())
