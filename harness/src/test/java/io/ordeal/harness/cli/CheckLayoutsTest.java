@@ -164,6 +164,14 @@ class CheckLayoutsTest {
         assertThat(check(entries(operations), 2)).contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 0", "1, 1"})
+    void keyFieldThatNeverRepeatsIsOnlyAnAlternative(int read, int code) throws IOException {
+        String layout = "client=client operation=op key=key,id argument=value result=value start=start end=end";
+        String operations = "put :value 1 :id 1; get :value 1 :id 2; put :value 2 :id 3; get :id 4 :value " + read;
+        check(entries(operations), code, "--layout", layout);
+    }
+
     @Test
     void orderOfAClientWithEqualTimesIsForTheUserToState() throws IOException {
         String text = entries("write :value 1") + """

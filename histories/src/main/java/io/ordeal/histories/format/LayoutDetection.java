@@ -43,11 +43,17 @@ final class LayoutDetection {
     /** So many entries share one of {@link #earliest}. */
     private static final int BLOCK = 1024;
 
+    private static final int MOST_DISTINCT = 100_000;
+
     final List<Map<String, @Nullable Object>> entries = new ArrayList<>();
     private final Map<String, Set<@Nullable Object>> seen = new LinkedHashMap<>();
     /** For each block of entries, the earliest time that may be a start. */
     private final List<Double> earliest = new ArrayList<>();
 
+    /** The first values of each stated field of the key, until one of them repeats. */
+    private final Map<String, Set<Object>> distinct = new LinkedHashMap<>();
+
+    private final Set<String> repeating = new HashSet<>();
     private long count;
     private HistoryLayout layout = HistoryLayout.EMPTY;
     private boolean hasTable;
@@ -96,10 +102,30 @@ final class LayoutDetection {
                     entries.add(fields);
                 }
                 noteStarts(fields, starts);
+                noteKeys(fields, stated);
             }
         } catch (IOException unreadable) {
             paths.take();
         }
+    }
+
+    private void noteKeys(Map<String, @Nullable Object> fields, HistoryLayout stated) {
+        List<String> keys = stated.get(Part.KEY);
+        for (String path : keys.size() > 1 && isInvocation(fields, stated) ? keys : List.<String>of()) {
+            Object value = fields.get(path);
+            if (value != null && !repeating.contains(path)) {
+                Set<Object> values = distinct.computeIfAbsent(path, ignored -> new HashSet<>());
+                if (values.size() < MOST_DISTINCT ? !values.add(value) : values.contains(value)) {
+                    repeating.add(path);
+                    distinct.remove(path);
+                }
+            }
+        }
+    }
+
+    private static boolean isInvocation(Map<String, @Nullable Object> entry, HistoryLayout layout) {
+        return !layout.has(Part.INVOCATION)
+                || layout.lists(Part.INVOCATION, FieldPaths.first(layout.get(Part.OUTCOME), entry));
     }
 
     private void noteStarts(Map<String, @Nullable Object> fields, List<String> starts) {
@@ -309,18 +335,24 @@ final class LayoutDetection {
         return values(path, operations).findAny().isPresent();
     }
 
-    /** Returns the fields of the key that no entry needs as an alternative. They are further parts of it. */
+    /**
+     * Returns the fields of the key that no entry needs as an alternative. They are further parts of it. A field that numbers the
+     * operations is none: reads find values, although no two operations would share an object.
+     */
     List<String> furtherKeys() {
         var further = new ArrayList<>(layout.get(Part.KEY));
         for (Map<String, @Nullable Object> entry : entries) {
-            if (!layout.has(Part.INVOCATION)
-                    || layout.lists(Part.INVOCATION, FieldPaths.first(layout.get(Part.OUTCOME), entry))) {
+            if (isInvocation(entry, layout)) {
                 layout.paths(operation(entry)).getOrDefault(Part.KEY, List.of()).stream()
                         .filter(path -> entry.get(path) != null && !"".equals(entry.get(path)))
                         .limit(1)
                         .forEach(path ->
                                 further.subList(0, further.indexOf(path) + 1).clear());
             }
+        }
+        if (values(Part.RESULT, WholeOperation.ASKING::contains).findAny().isPresent()) {
+            long least = Math.clamp(layout.has(Part.INVOCATION) ? count / 2 : count, 3, MOST_DISTINCT);
+            further.removeIf(path -> distinct.getOrDefault(path, Set.of()).size() >= least);
         }
         return further;
     }
