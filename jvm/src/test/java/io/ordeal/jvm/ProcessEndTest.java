@@ -15,6 +15,9 @@ import io.ordeal.nemesis.fault.NodeEffect;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.FileOutputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.foreign.Linker;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -38,6 +41,35 @@ class ProcessEndTest {
         return Conformance.simulated(Ends.class);
     }
 
+    /** Defines a class with the method through which JNA finds each function. */
+    private static final class Jna extends ClassLoader {
+
+        void lookUp(String function) throws ReflectiveOperationException {
+            ClassDesc name = ClassDesc.of("com.sun.jna.Native");
+            MethodTypeDesc find = MethodTypeDesc.ofDescriptor("(JLjava/lang/String;)J");
+            int flags = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC;
+            byte[] bytes = ClassFile.of()
+                    .build(
+                            name,
+                            type -> type.withMethodBody(
+                                            "findSymbol",
+                                            find,
+                                            flags,
+                                            code -> code.lconst_0().lreturn())
+                                    .withMethodBody(
+                                            "lookUp",
+                                            find,
+                                            flags,
+                                            code -> code.lload(0)
+                                                    .aload(2)
+                                                    .invokestatic(name, "findSymbol", find)
+                                                    .lreturn()));
+            defineClass(null, bytes, 0, bytes.length)
+                    .getMethod("lookUp", long.class, String.class)
+                    .invoke(null, 0L, function);
+        }
+    }
+
     /** Does what its first argument says, in the folder of the second. */
     static final class Node {
 
@@ -58,6 +90,7 @@ class ProcessEndTest {
                 case "mark" -> mark(log.resolveSibling("running"));
                 case "age" -> tellAges(log);
                 case "native" -> Linker.nativeLinker().defaultLookup().findOrThrow("fsync");
+                case "posix_fadvise", "mdb_txn_commit" -> new Jna().lookUp(arguments[0]);
                 default -> {}
             }
             System.out.println("goes on");
@@ -256,6 +289,18 @@ class ProcessEndTest {
             start("native");
             assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
                     .contains("the native function fsync can sync files unseen");
+        }
+
+        void killLosesNothingIfJnaFindsUnknownFunction() throws Exception {
+            start("mdb_txn_commit");
+            assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
+                    .contains("the native function mdb_txn_commit can sync files unseen");
+        }
+
+        void harmlessFunctionOfJnaHidesNoSync() throws Exception {
+            start("posix_fadvise");
+            assertThat(inject(new Fault.Kill(NODE)).whyNoPowerFailure())
+                    .contains("the program has written no file in $data");
         }
 
         void killSaysIfProgramWritesOutsideItsFolder() throws Exception {

@@ -171,6 +171,19 @@ final class StaticState {
         assertThat(Named.class.getDeclaredMethods()).isEmpty();
     }
 
+    static final class WithNative {
+        static {
+            event("native");
+        }
+
+        static native void absent();
+    }
+
+    void nativeMethodInitializes() {
+        assertThatThrownBy(() -> WithNative.absent()).isInstanceOf(UnsatisfiedLinkError.class);
+        assertThat(takeEvents()).containsExactly("native");
+    }
+
     static final class Curious {
         static final List<String> TRACED = Stream.of(new Throwable().getStackTrace())
                 .limit(2)

@@ -73,7 +73,8 @@ public final class ClassRewriter {
             "java/lang/Runtime.load", "loading",
             "java/lang/Runtime.loadLibrary", "loading",
             "java/lang/foreign/SymbolLookup.find", "lookingUp",
-            "java/lang/foreign/SymbolLookup.findOrThrow", "lookingUp");
+            "java/lang/foreign/SymbolLookup.findOrThrow", "lookingUp",
+            "com/sun/jna/Native.findSymbol", "lookingUpWithJna");
 
     private final ClassFile classFile;
     private final boolean threads;

@@ -24,8 +24,12 @@ public final class NativeCode {
     private static final List<String> LEAVING = List.of(
             "socket", "socketpair", "pthread_create", "fork", "vfork", "execve", "posix_spawn", "popen", "system");
 
-    /** Symbols of JNA and JNR, which call any function. */
-    private static final List<String> BRIDGES = List.of("Java_com_sun_jna_", "Java_com_kenai_jffi_");
+    /** Begins the symbols of JNR, which calls any function. */
+    private static final String JNR = "Java_com_kenai_jffi_";
+
+    /** Functions of the C library that neither write data nor make it durable. */
+    private static final Pattern HARMLESS = Pattern.compile(
+            "(posix_)?([fm]advise|fallocate|memalign)|m(un)?lock(all)?|[mc]alloc|free|strerror(_r)?|sysconf|get(p?pid|e?[ug]id|pagesize)|[gs]etrlimit");
 
     private NativeCode() {}
 
@@ -66,6 +70,13 @@ public final class NativeCode {
         }
     }
 
+    /** JNA looks up a function. It may be in any library, so an unknown function may sync. */
+    public static void lookingUpWithJna(String function) {
+        if (function != null && !HARMLESS.matcher(function).matches()) {
+            cannotSee("the native function " + function);
+        }
+    }
+
     private static void cannotSee(String what) {
         ProgramSimulation simulation = ProgramSimulation.current();
         simulation.disk().cannotSee(simulation.running().host(), what + " can sync files unseen");
@@ -83,8 +94,7 @@ public final class NativeCode {
     private static boolean canSync(Path library) {
         try {
             String bytes = Files.readString(library, ISO_8859_1);
-            return SYNCS.stream().anyMatch(name -> bytes.contains(name + "\0"))
-                    || BRIDGES.stream().anyMatch(bytes::contains);
+            return SYNCS.stream().anyMatch(name -> bytes.contains(name + "\0")) || bytes.contains(JNR);
         } catch (IOException e) {
             return false; // It cannot be loaded either.
         }

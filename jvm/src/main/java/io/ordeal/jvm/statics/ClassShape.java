@@ -10,6 +10,7 @@ import java.util.Set;
  * @param name as in {@code java/lang/String}
  * @param supertypes in the order in which the JVM looks for a field: the interfaces, then the superclass
  * @param statics its static fields, each as name and descriptor
+ * @param natives its static native methods, each as name and descriptor
  * @param moved its static fields that each process has for itself
  * @param slot where a process keeps these; -1 if the JVM initializes the class once for all processes
  * @param inherited the classes with a slot that have to be initialized before this one, without those that they initialize themselves
@@ -21,6 +22,7 @@ record ClassShape(
         boolean isEnum,
         List<String> supertypes,
         Set<String> statics,
+        Set<String> natives,
         List<Field> moved,
         int slot,
         List<String> inherited,

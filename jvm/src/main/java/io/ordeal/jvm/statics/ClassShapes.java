@@ -99,10 +99,26 @@ final class ClassShapes {
                                 field.fieldName().stringValue(),
                                 field.fieldType().stringValue()))
                         .collect(Collectors.toSet()),
+                natives(model),
                 constant ? List.of() : moved(statics),
                 constant ? -1 : ProcessStatics.newSlot(),
                 inherited,
                 !isInterface || model.methods().stream().anyMatch(ClassShapes::isDefault));
+    }
+
+    private static Set<String> natives(ClassModel model) {
+        return model.methods().stream()
+                .filter(method ->
+                        method.flags().has(AccessFlag.STATIC) && method.flags().has(AccessFlag.NATIVE))
+                .map(method -> key(
+                        method.methodName().stringValue(), method.methodType().stringValue()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the classes that the caller of a static method has to initialize: a native method has no code that could do it. */
+    List<String> initializedByCaller(String owner, String method, String descriptor) {
+        ClassShape shape = of(owner);
+        return shape != null && shape.natives().contains(key(method, descriptor)) ? shape.initialized() : List.of();
     }
 
     private static boolean isDefault(MethodModel method) {

@@ -12,6 +12,7 @@ import java.lang.classfile.constantpool.LoadableConstantEntry;
 import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
@@ -38,10 +39,20 @@ final class FieldAccesses implements CodeTransform {
     boolean concerns(CodeElement element) {
         return switch (element) {
             case FieldInstruction field -> !(place(field) instanceof Place.Stays);
+            case InvokeInstruction call -> !initializedBefore(call).isEmpty();
             case InvokeDynamicInstruction call -> shapes != null && !JdkClasses.has(bootstrapClass(call));
             case LoadConstantInstruction load -> shapes != null && load.constantEntry() instanceof ConstantDynamicEntry;
             default -> false;
         };
+    }
+
+    private List<String> initializedBefore(InvokeInstruction call) {
+        return shapes == null || call.opcode() != Opcode.INVOKESTATIC
+                ? List.of()
+                : shapes.initializedByCaller(
+                        call.owner().asInternalName(),
+                        call.name().stringValue(),
+                        call.type().stringValue());
     }
 
     private static String bootstrapClass(InvokeDynamicInstruction call) {
@@ -71,6 +82,11 @@ final class FieldAccesses implements CodeTransform {
     public void accept(CodeBuilder code, CodeElement element) {
         switch (element) {
             case FieldInstruction field -> access(code, field);
+            case InvokeInstruction call -> {
+                initializedBefore(call)
+                        .forEach(each -> StaticsClass.get(code, each).pop());
+                code.with(call);
+            }
             case InvokeDynamicInstruction call
             when concerns(call) ->
                 link(
