@@ -1,0 +1,25 @@
+# H2's MVStore. commit() stores all changes, and sync() forces them to the disk. The program calls both before it answers.
+# https://h2database.com/html/mvstore.html and https://h2database.com/javadoc/org/h2/mvstore/MVStore.html
+#
+# The store reuses space after 1 s instead of 45 s, so that short runs get there. The Javadoc of setRetentionTime allows
+# that if the file is synced sooner.
+java:
+  jars: [com.h2database:h2:2.5.252, MvStoreServer.java, ../HttpFront.java]
+  main: searches.MvStoreServer
+  arguments: $node $data
+nodes: 1
+port: 8080
+workloads: [register, set]
+read: GET /read/$key
+write: POST /write/$key/$value
+cas: {request: POST /cas/$key/$old/$value, refused: 409}
+set:
+  add: POST /add/$key/$value
+  read: GET /elements/$key
+known:
+  # All are the new bug examples/bugs/h2-lost-commits. After an error of the disk, the program opens the store again.
+  - "linearizable: stale read; needs kill"
+  - "linearizable: stale read; needs disk"
+  - "set-full-linearizable: missing element; needs kill"
+  - "set-full-linearizable: missing element; needs disk"
+  - "set-full-linearizable: missing element; needs power failure; at store.mv, from FilePathDisk.open"
