@@ -166,7 +166,7 @@ public abstract class StoreTest<C, T extends StoreTest<C, T>> {
 
     /**
      * Says how to find out whether a node is the leader, for faults that aim at the leader. Without this, they hit the
-     * one that {@link #servedBy} names, or else a node at random.
+     * one that {@link #servedBy} names, or else the busiest node of a simulation, or a node at random.
      */
     public T leader(Registers.Leads question) {
         questions.leader(Optional.empty(), question);

@@ -52,7 +52,11 @@ final class ProgramCluster implements Cluster {
         List<NodeName> unused = nodes().stream()
                 .filter(node -> !nodes.simulation().disk().isUsed(node.value()))
                 .toList();
-        timeline.execute(() -> seen.accept(view.withoutDisk(unused)));
+        Optional<NodeName> busiest = nodes.simulation()
+                .network()
+                .busiest(view.running().stream().map(NodeName::value).toList())
+                .map(NodeName::new);
+        timeline.execute(() -> seen.accept(view.withoutDisk(unused).withBusiest(busiest)));
     }
 
     @Override

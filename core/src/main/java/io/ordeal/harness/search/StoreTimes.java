@@ -3,8 +3,10 @@ package io.ordeal.harness.search;
 import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.Answers;
+import io.ordeal.harness.run.ClientRouting;
 import io.ordeal.harness.verdict.RunResults;
 import io.ordeal.histories.op.Operation;
+import io.ordeal.histories.op.Outcome;
 import io.ordeal.nemesis.fault.Durations;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -28,13 +31,15 @@ public record StoreTimes(long startMillis, long failoverMillis, String leader) i
 
     private static final long MILLISECOND = 1_000_000;
 
+    private static final long RECENT = 1000 * MILLISECOND;
+
     /** If writes stop for less time without a node, it did not lead. */
     private static final long SHORTEST_FAILOVER = 200;
 
     /** A store that takes longer probably has no failover. */
     private static final long LONGEST_FAILOVER = 20_000;
 
-    /** Measures a run. A failover counts only if a single node was taken out, and no other fault was in force. */
+    /** Measures a run. A failover counts only if a single node was taken out, no other fault was in force, and all nodes served just before. */
     static StoreTimes of(TestPlan plan, RunResults results) {
         List<FaultWindow> windows = results.windows();
         long[] starts = windows.stream()
@@ -50,7 +55,7 @@ public record StoreTimes(long startMillis, long failoverMillis, String leader) i
                             .noneMatch(other -> !other.equals(window)
                                     && other.from() < until
                                     && other.until().orElse(Long.MAX_VALUE) > window.from()));
-            if (node.isPresent()) {
+            if (node.isPresent() && allServed(plan, results, window.from())) {
                 // If writes come back only with the node, the next trials wait twice as long.
                 long gap = firstWrite(results, window.injected().orElse(until), until)
                                 .orElse(2 * until - window.from())
@@ -76,6 +81,23 @@ public record StoreTimes(long startMillis, long failoverMillis, String leader) i
                         : fault.stopsNodes() && window.injection().affected().contains(node))
                 .toList();
         return out.size() == 1 ? Optional.of(out.getFirst()) : Optional.empty();
+    }
+
+    /** A node that has not caught up since the last fault cannot take part in a failover. */
+    private static boolean allServed(TestPlan plan, RunResults results, long time) {
+        List<NodeName> serving = plan.roles().servingAmong(plan.members());
+        var failing = new TreeSet<NodeName>();
+        for (Operation operation : results.underFaults()) {
+            operation.completion().filter(end -> end.time() < time && end.time() >= time - RECENT).ifPresent(end -> {
+                NodeName node = ClientRouting.node(end.process(), serving);
+                if (end.outcome() == Outcome.OK) {
+                    failing.remove(node);
+                } else if (end.outcome() == Outcome.INFO || Answers.isRead(end)) {
+                    failing.add(node);
+                }
+            });
+        }
+        return failing.isEmpty();
     }
 
     private static OptionalLong firstWrite(RunResults results, long from, long until) {

@@ -28,7 +28,7 @@ public final class UntestedParts {
     static final String ROLES = "roles";
 
     /** What the remark of a fault says if it has not got the leader that it asked for. */
-    private static final String MISSED = "at random instead";
+    private static final String MISSED = " instead";
 
     private UntestedParts() {}
 

@@ -305,6 +305,14 @@ class CauseSearchTest {
     }
 
     @Test
+    void walksAimAtTheLeaderAndAtNamedNodes() {
+        assertThat(plans(""))
+                .map(plan -> Trial.text(plan.schedule()))
+                .filteredOn(text -> text.contains("kill leader") && text.contains("kill n"))
+                .hasSizeGreaterThan(5);
+    }
+
+    @Test
     void surveyCutsOffEachNodeInTurn() {
         assertThat(Trial.text(plan(Trial.parse(1, "survey 2"), Set.of()).schedule()))
                 .startsWith("2s partition n1 | n2 n3 n4 n5; 10s heal; 12s partition ")

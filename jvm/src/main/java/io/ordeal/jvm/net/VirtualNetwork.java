@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ public final class VirtualNetwork {
     private final boolean rough;
     private final Random cuts;
     private final SystemCalls calls = new SystemCalls(this);
+    private final Traffic traffic = new Traffic();
     private final SortedMap<String, Host> hosts = new TreeMap<>();
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private final SortedMap<String, Long> nextBreak = new TreeMap<>();
@@ -224,6 +226,15 @@ public final class VirtualNetwork {
     /** Records that the process that runs sends bytes to a host. */
     void sends(Host to, byte[] bytes) {
         scheduler.sends(to.name(), bytes);
+        Host from = running();
+        if (from != to && !to.name().equals(clients) && !from.isCutFrom(to)) {
+            traffic.add(from.name(), bytes.length, scheduler.now());
+        }
+    }
+
+    /** Returns which of some hosts has clearly sent the most to other nodes in the last half second. */
+    public Optional<String> busiest(Collection<String> among) {
+        return traffic.busiest(among, scheduler.now());
     }
 
     /** Decides whether a connection breaks within a write. Nodes get longer pauses, so that they can still agree. */

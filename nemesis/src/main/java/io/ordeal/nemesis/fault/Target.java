@@ -15,7 +15,7 @@ public sealed interface Target {
 
     /** Selects nodes from a view of the cluster. Plans name these in lower case. */
     enum Selector implements Target {
-        /** The leader; a random node if there is none. */
+        /** The leader. If none is known, the busiest node of a simulation, or else a random one. */
         LEADER,
         /** One random node. */
         ONE,

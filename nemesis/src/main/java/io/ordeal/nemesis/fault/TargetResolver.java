@@ -94,6 +94,11 @@ final class TargetResolver {
     static Selection leader(ClusterView view, Collection<NodeName> candidates, RandomGenerator random) {
         Optional<NodeName> leader =
                 view.leaders().stream().filter(candidates::contains).findFirst();
+        Optional<NodeName> busiest = view.busiest().filter(node -> view.leaders().isEmpty() && candidates.contains(node));
+        if (busiest.isPresent()) {
+            return new Selection(
+                    first(1, List.of(busiest.get())).nodes(), Optional.of("no leader known, the busiest node instead"));
+        }
         return leader.isPresent()
                 ? first(1, List.of(leader.get()))
                 : new Selection(

@@ -3,6 +3,7 @@ package io.ordeal.nemesis.schedule;
 import static java.util.stream.Collectors.joining;
 
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.PartitionShape;
 import io.ordeal.nemesis.fault.ResolvedFault;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws a schedule in which each step begins or ends one fault, often on the node of the last step. Unlike rounds, it kills a node
- * while another is down, and strikes just after a start or an election.
+ * while another is down, and strikes just after a start or an election. Some steps aim at the node that leads at their time.
  */
 public final class RandomWalk {
 
@@ -107,12 +108,21 @@ public final class RandomWalk {
     private Fault heal() {
         Fault heal = any(List.copyOf(heals.keySet()));
         last = Objects.requireNonNull(heals.remove(heal));
+        // A start or resume of the leader is for all nodes.
+        if (heal.equals(new Fault.Start()) || heal.equals(new Fault.Resume())) {
+            heals.keySet().removeIf(other -> other.getClass().equals(heal.getClass()));
+        }
         return heal;
     }
 
     private Fault fault(List<NodeName> running) {
+        if (victims.size() > 1 && random.nextInt(steps.isEmpty() ? 2 : 3) == 0) {
+            Fault fault = aimed(any(packages), Target.Selector.LEADER);
+            fault.healedBy().ifPresent(heal -> heals.put(heal, last));
+            return fault;
+        }
         last = running.contains(last) && (steps.isEmpty() || random.nextBoolean()) ? last : any(running);
-        Fault fault = aimed(any(packages));
+        Fault fault = aimed(any(packages), Target.of(last));
         Optional<Fault> heal = fault.stopsNodes()
                 ? Optional.of(fault.isKill() ? new Fault.Start(Target.of(last)) : new Fault.Resume(Target.of(last)))
                 : fault.healedBy();
@@ -121,7 +131,7 @@ public final class RandomWalk {
     }
 
     /** A third of the kills are clean shutdowns. A quarter of the faults that stop no node keep the target that their package has. */
-    private Fault aimed(FaultPackage from) {
+    private Fault aimed(FaultPackage from, Target node) {
         List<Fault> clean = from.faults().stream()
                 .map(FaultPackage.WeightedFault::fault)
                 .filter(Fault.Terminate.class::isInstance)
@@ -132,11 +142,12 @@ public final class RandomWalk {
         if (!drawn.stopsNodes() && random.nextInt(4) == 0) {
             return drawn;
         }
-        return drawn instanceof Fault.Partition
-                ? isolation(last, nodes)
-                : ResolvedFault.retargeted(drawn, ignored -> Stream.of(Target.of(last)))
-                        .findFirst()
-                        .orElse(drawn);
+        if (drawn instanceof Fault.Partition) {
+            return node == Target.Selector.LEADER
+                    ? new Fault.Partition(PartitionShape.ISOLATE_LEADER)
+                    : isolation(last, nodes);
+        }
+        return ResolvedFault.retargeted(drawn, ignored -> Stream.of(node)).findFirst().orElse(drawn);
     }
 
     /** Returns the time until the next step. A fault of a disk needs some writes, so it is never that short. */

@@ -17,6 +17,7 @@ import java.util.TreeSet;
  * @param upgradable running nodes that can get another version
  * @param withoutDisk nodes that have no data folder, and so get no faults of disks
  * @param roles of the nodes; the nemesis adds them from its plan
+ * @param busiest the node that clearly sends the most to the others. It probably leads, so it gets the faults of an unknown leader
  */
 public record ClusterView(
         List<NodeName> nodes,
@@ -25,7 +26,8 @@ public record ClusterView(
         SortedSet<NodeName> paused,
         SortedSet<NodeName> upgradable,
         SortedSet<NodeName> withoutDisk,
-        Roles roles) {
+        Roles roles,
+        Optional<NodeName> busiest) {
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -39,24 +41,28 @@ public record ClusterView(
     /** The state of a cluster whose nodes have a single version. */
     public ClusterView(
             List<NodeName> nodes, List<NodeName> leaders, SortedSet<NodeName> down, SortedSet<NodeName> paused) {
-        this(nodes, leaders, down, paused, Collections.emptySortedSet(), Collections.emptySortedSet(), Roles.NONE);
+        this(nodes, leaders, down, paused, Collections.emptySortedSet(), Collections.emptySortedSet(), Roles.NONE, Optional.empty());
     }
 
     public ClusterView withUpgradable(SortedSet<NodeName> others) {
-        return new ClusterView(nodes, leaders, down, paused, others, withoutDisk, roles);
+        return new ClusterView(nodes, leaders, down, paused, others, withoutDisk, roles, busiest);
     }
 
     /** Returns this view with the nodes that have no data folder. */
     public ClusterView withoutDisk(Collection<NodeName> stateless) {
-        return new ClusterView(nodes, leaders, down, paused, upgradable, new TreeSet<>(stateless), roles);
+        return new ClusterView(nodes, leaders, down, paused, upgradable, new TreeSet<>(stateless), roles, busiest);
     }
 
     public ClusterView withLeaders(List<NodeName> found) {
-        return new ClusterView(nodes, found, down, paused, upgradable, withoutDisk, roles);
+        return new ClusterView(nodes, found, down, paused, upgradable, withoutDisk, roles, busiest);
     }
 
     public ClusterView withRoles(Roles ofNodes) {
-        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, ofNodes);
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, ofNodes, busiest);
+    }
+
+    public ClusterView withBusiest(Optional<NodeName> node) {
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, roles, node);
     }
 
     public boolean hasRoles() {

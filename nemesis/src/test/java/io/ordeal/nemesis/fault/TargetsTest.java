@@ -59,6 +59,16 @@ class TargetsTest {
     }
 
     @Test
+    void busiestNodeReplacesOnlyAnUnknownLeader() {
+        Optional<NodeName> busiest = Optional.of(new NodeName("n4"));
+        ResolvedFault resolved = kill(Target.Selector.LEADER, healthy(5).withBusiest(busiest), 1);
+        assertThat(resolved.fault().text()).isEqualTo("kill n4");
+        assertThat(resolved.remark()).contains("no leader known, the busiest node instead");
+        assertThat(killed(Target.Selector.LEADER, healthy(5, "n2").withBusiest(busiest), 1))
+                .isEqualTo(names("n2"));
+    }
+
+    @Test
     void randomNodeReplacesUnknownLeader() {
         ResolvedFault resolved = kill(Target.Selector.LEADER, healthy(5), 1);
         assertThat(resolved.remark()).contains("no leader known, a node at random instead");
