@@ -24,7 +24,11 @@ public final class InfinispanCounters {
         Runtime.getRuntime().addShutdownHook(new Thread(manager::stop));
         CounterManager counters = EmbeddedCounterManagerFactory.asCounterManager(manager);
         var _ = counter(counters, "created");
-        HttpFront.serve(arguments[0], (operation, words) -> operation.equals("leader") ? Boolean.toString(manager.isCoordinator()) : Long.toString(perform(counters, operation, words)));
+        HttpFront.serve(
+                arguments[0],
+                (operation, words) -> operation.equals("leader")
+                        ? Boolean.toString(manager.isCoordinator())
+                        : Long.toString(perform(counters, operation, words)));
     }
 
     private static long perform(CounterManager counters, String operation, List<String> words)

@@ -24,7 +24,8 @@ public final class PekkoFiles extends AbstractActor {
     public PekkoFiles(Config config) {
         folder = Path.of(config.getString("folder"));
         var sample = new DurableDataEnvelope(GCounter.create());
-        serializer = (SerializerWithStringManifest) SerializationExtension.get(getContext().getSystem()).findSerializerFor(sample);
+        serializer = (SerializerWithStringManifest)
+                SerializationExtension.get(getContext().getSystem()).findSerializerFor(sample);
         manifest = serializer.manifest(sample);
     }
 
@@ -41,7 +42,10 @@ public final class PekkoFiles extends AbstractActor {
             for (Path file : files) {
                 String key = file.getFileName().toString().replace(".entry", "");
                 var entry = (DurableDataEnvelope) serializer.fromBinary(Files.readAllBytes(file), manifest);
-                getSender().tell(new DurableStore.LoadData(new scala.collection.immutable.Map.Map1<>(key, entry)), getSelf());
+                getSender()
+                        .tell(
+                                new DurableStore.LoadData(new scala.collection.immutable.Map.Map1<>(key, entry)),
+                                getSelf());
             }
         }
         getSender().tell(DurableStore.LoadAllCompleted$.MODULE$, getSelf());

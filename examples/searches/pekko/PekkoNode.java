@@ -68,10 +68,16 @@ public final class PekkoNode {
 
     private String perform(String operation, List<String> words) throws Exception {
         return switch (operation) {
-            case "leader" -> Boolean.toString(Cluster.get(system).selfAddress().equals(Cluster.get(system).state().getLeader()));
+            case "leader" ->
+                Boolean.toString(Cluster.get(system)
+                        .selfAddress()
+                        .equals(Cluster.get(system).state().getLeader()));
             case "next" -> ask(singleton, "next").toString();
             case "add" -> {
-                update(ORSetKey.create(words.getFirst()), ORSet.<String>create(), set -> set.add(data.selfUniqueAddress(), words.get(1)));
+                update(
+                        ORSetKey.create(words.getFirst()),
+                        ORSet.<String>create(),
+                        set -> set.add(data.selfUniqueAddress(), words.get(1)));
                 yield "";
             }
             default -> {
@@ -96,14 +102,18 @@ public final class PekkoNode {
     }
 
     private <A extends ReplicatedData> void update(Key<A> key, A empty, Function<A, A> change) throws Exception {
-        Object answer = ask(data.replicator(), new Replicator.Update<>(key, empty, new Replicator.WriteTo(MAJORITY, TIMEOUT), change));
+        Object answer = ask(
+                data.replicator(),
+                new Replicator.Update<>(key, empty, new Replicator.WriteTo(MAJORITY, TIMEOUT), change));
         if (!(answer instanceof Replicator.UpdateSuccess<?>)) {
             throw new IOException(answer.toString());
         }
     }
 
     private static Object ask(ActorRef actor, Object request) throws Exception {
-        return Patterns.ask(actor, request, TIMEOUT.multipliedBy(2)).toCompletableFuture().get(3, SECONDS);
+        return Patterns.ask(actor, request, TIMEOUT.multipliedBy(2))
+                .toCompletableFuture()
+                .get(3, SECONDS);
     }
 
     private long next() throws Exception {
@@ -125,7 +135,9 @@ public final class PekkoNode {
 
         @Override
         public Receive createReceive() {
-            return receiveBuilder().matchEquals("next", _ -> getSender().tell(answer(), getSelf())).build();
+            return receiveBuilder()
+                    .matchEquals("next", _ -> getSender().tell(answer(), getSelf()))
+                    .build();
         }
 
         private Object answer() {
