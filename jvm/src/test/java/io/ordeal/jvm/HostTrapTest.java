@@ -58,7 +58,7 @@ class HostTrapTest {
                 }
             });
             Thread.sleep(100);
-            assertThat(trap.struck().orElseThrow()).startsWith(attack + " " + point + " by HostTrapTest.");
+            assertThat(trap.struck().orElseThrow()).startsWith(attack + " " + point + " by Strikes.");
             return new Outcome(String.valueOf(answer.get()), TestDisk.read(disk.root()));
         }
 

@@ -156,8 +156,8 @@ final class Answer {
                         : it.isBlank() ? ", none of its log applied since then" : "")
                 .orElse("");
         last.ifPresent(it -> told.add(it.fault()));
-        return Optional.of(last.map(it -> "killed %s and back at %s"
-                                .formatted(DataLoss.time(it.fault()), OperationTime.seconds(started)))
+        return Optional.of(last.map(it -> "%s %s and back at %s"
+                                .formatted(it.fault().injection().fault() instanceof Fault.Terminate ? "shut down" : "killed", DataLoss.time(it.fault()), OperationTime.seconds(started)))
                         .orElse("restarted at " + OperationTime.seconds(started))
                 + log);
     }

@@ -45,7 +45,7 @@ final class AmbushDriver {
     /** Time for a node to act on a failed call, before its power fails. */
     private static final Duration AFTER_FAILED_CALL = Duration.ofMillis(400);
 
-    /** Time in which a node goes on after a failed call, before clients look at it. */
+    /** Time in which a node goes on after a failed call, before clients look at it. Every second strike has none, since later writes can repair a loss. */
     private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
 
     /** A node that takes longer to shut down is killed by its next start. */
@@ -110,6 +110,7 @@ final class AmbushDriver {
     private boolean isSet;
     private int strikes;
     private int rests;
+    private int errors;
 
     AmbushDriver(CrashPointTraps traps, Timeline timeline, Faults faults, long seed) {
         this.traps = traps;
@@ -280,7 +281,7 @@ final class AmbushDriver {
             whileRunning(node, () -> timeline.nanos() >= until, then);
         });
         if (strike.isPresent()) {
-            pause(AFTER_ERROR, () -> whileRunning(node, faults.read(node), shutdown));
+            pause(++errors % 2 == 0 ? Duration.ZERO : AFTER_ERROR, () -> whileRunning(node, faults.read(node), shutdown));
         } else {
             shutdown.run();
         }

@@ -27,9 +27,9 @@ final class Grace {
     /**
      * Returns whether a limit and the grace after it are over. The history says when the grace begins.
      *
-     * @param who does not serve
+     * @param awaited such as {@code n1 to serve}
      */
-    boolean isOver(long limit, long now, String who) {
+    boolean isOver(long limit, long now, String awaited) {
         if (now >= limit + length.toNanos()) {
             length = Duration.ZERO;
             patience.end();
@@ -40,8 +40,8 @@ final class Grace {
             patience.begin();
             recorder.recordNemesis(
                     TestRun.WAIT,
-                    "the default limit is over; waiting up to %s s more for %s to serve, with no new fault"
-                            .formatted(length.toSeconds(), who));
+                    "the default limit is over; waiting up to %s s more for %s, with no new fault"
+                            .formatted(length.toSeconds(), awaited));
         }
         return false;
     }

@@ -90,6 +90,10 @@ final class MissingElements {
                         .anyMatch(absence -> absence.added() < before);
     }
 
+    boolean areAny() {
+        return absent.values().stream().anyMatch(elements -> !elements.isEmpty());
+    }
+
     /** Says which element is probably lost; empty if none is. */
     Optional<String> loss() {
         return loss;

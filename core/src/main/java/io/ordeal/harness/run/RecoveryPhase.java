@@ -35,6 +35,7 @@ final class RecoveryPhase {
     private final TestPlan plan;
     private final RoundPlayer player;
     private final Interpreter interpreter;
+    private final MissingElements missing;
     private final BooleanSupplier cancelled;
 
     /** The reads that have succeeded, each with its thread before it. */
@@ -59,7 +60,8 @@ final class RecoveryPhase {
     /** Until when clients go on because one of them has just read another key. */
     private long reading;
 
-    RecoveryPhase(RoundPlayer player, Interpreter interpreter, Generator requests, BooleanSupplier cancelled) {
+    RecoveryPhase(RoundPlayer player, Interpreter interpreter, Generator requests, MissingElements missing, BooleanSupplier cancelled) {
+        this.missing = missing;
         this.plan = player.plan;
         this.player = player;
         this.interpreter = interpreter;
@@ -141,7 +143,8 @@ final class RecoveryPhase {
         }
         player.observe(view -> {
             long now = now();
-            if (isRunning && (!player.starts.mayComeBack(view) || player.grace.isOver(now, now, "the store"))) {
+            String awaited = missing.areAny() && player.service.failing().isEmpty() ? "the missing elements of sets" : "the store to serve";
+            if (isRunning && (!player.starts.mayComeBack(view) || player.grace.isOver(now, now, awaited))) {
                 limit = now;
             }
         });

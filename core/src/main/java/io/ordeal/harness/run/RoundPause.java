@@ -110,7 +110,7 @@ final class RoundPause {
             SortedSet<NodeName> missing = service.notBack();
             missing.removeIf(node -> view.down().contains(node) || starts.isDamaged(node) || starts.isGivenUp(node));
             if (missing.isEmpty()
-                    || player.grace.isOver(limit(), player.now().toNanos(), FaultTargets.names(missing))) {
+                    || player.grace.isOver(limit(), player.now().toNanos(), FaultTargets.names(missing) + " to serve")) {
                 starts.giveUp(missing);
                 stuck(view).ifPresentOrElse(stop, then);
             } else {
@@ -209,7 +209,7 @@ final class RoundPause {
                         .formatted(Duration.ofNanos(now - began).toSeconds());
         boolean mayComeBack =
                 !isFirst() && starts.mayComeBack(view) && player.grace.length().isPositive();
-        if (service.serves(now) || (mayComeBack && !player.grace.isOver(limit(), now, "the store"))) {
+        if (service.serves(now) || (mayComeBack && !player.grace.isOver(limit(), now, "the store to serve"))) {
             return Optional.empty();
         }
         return stuck(view).or(() -> Optional.of(new Stop(why, Optional.empty())).filter(ignored -> isLate));

@@ -58,13 +58,10 @@ public record Cause(String violation, List<String> needs, String place) {
         var kinds = new ArrayList<String>();
         for (FaultWindow window : faults) {
             if (window.tookEffect()) {
-                kinds.add(kind(window.injection().fault()));
+                Fault fault = window.injection().fault();
+                // The clean restarts of an ambush are a part of its failed calls.
+                kinds.add(fault instanceof Fault.Terminate && window.injection().isByAmbush() ? DISK : kind(fault));
             }
-            // An ambush that a violation has cut short may not have counted its strikes.
-            window.injection()
-                    .strike()
-                    .filter(strike -> strike.attack() == Fault.Attack.ERROR)
-                    .ifPresent(ignored -> kinds.add(DISK));
             if (window.injection().effects().stream().anyMatch(NodeEffect::hasLostData)) {
                 kinds.addAll(List.of(KILL, POWER_FAILURE));
             }

@@ -148,15 +148,24 @@ final class Recovery {
         boolean all = stuck.isEmpty()
                 && unanswered.size() == plan.concurrency()
                 && unanswered.values().stream().allMatch(Map::isEmpty);
+        var reads = new TreeMap<String, Integer>();
         return phases.healed()
                 .filter(ignored -> all)
                 .map(begin -> Duration.ofNanos(phases.recovery().stream()
                                 .filter(this::isInTime)
                                 .flatMap(operation -> operation.completion().stream())
+                                .filter(end -> !isRepeatedRead(end, reads))
                                 .mapToLong(Completion::time)
                                 .max()
                                 .orElse(begin)
                         - begin));
+    }
+
+    /** A client reads a key before and after its change. Further successful reads only wait for late data. */
+    private static boolean isRepeatedRead(Completion end, Map<String, Integer> reads) {
+        return end.outcome() == Outcome.OK
+                && end.f().equals("read")
+                && reads.merge(end.process() + " " + Answers.request(end), 1, Integer::sum) > 2;
     }
 
     /** @param hasServed whether the cluster has served any client before the faults were healed */

@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Result;
+import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.verdict.Finding;
+import io.ordeal.harness.verdict.RunAnalysis;
+import io.ordeal.harness.verdict.WhiteBoxFindings;
+import io.ordeal.histories.check.Limits;
+import io.ordeal.histories.op.History;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.SetWorkload;
@@ -78,6 +84,10 @@ class MissingElementsTest {
 
     /** Returns when the faults were given up. */
     private static Optional<Event> stop(TestPlan plan, Visibility rule) {
+        return run(plan, rule).stream().filter(event -> event.f().equals(TestRun.STOP)).findFirst();
+    }
+
+    private static List<Event> run(TestPlan plan, Visibility rule) {
         var cluster = new FakeCluster(plan.nodes(), FakeCluster.Flaw.NONE, 1);
         var all = new ArrayList<Addition>();
         var events = new ArrayList<Event>();
@@ -88,7 +98,19 @@ class MissingElementsTest {
                 node -> new SetClient(cluster, node, all, rule),
                 events::add,
                 Optional::empty);
-        return events.stream().filter(event -> event.f().equals(TestRun.STOP)).findFirst();
+        return events;
+    }
+
+    @Test
+    void waitForAnElementIsNoOutage() {
+        TestPlan plan = plan().grace(Duration.ofSeconds(30)).build();
+        List<Event> events = run(plan, LOSES_AT_FIVE);
+        var inside = new WhiteBoxFindings(List.of(), ClusterEvents.NONE);
+
+        assertThat(events).filteredOn(event -> event.f().equals(TestRun.WAIT)).singleElement().asString().contains("more for the missing elements of sets");
+        assertThat(RunAnalysis.analyze(plan, new SetWorkload(false), History.of(events), inside, Limits.standard()).findings())
+                .map(Finding::summary)
+                .anyMatch(summary -> summary.matches("every client was served within \\d+ ms of healing"));
     }
 
     @Test

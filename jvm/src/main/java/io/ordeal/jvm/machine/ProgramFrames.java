@@ -13,6 +13,7 @@ final class ProgramFrames {
             "javax.",
             "jdk.",
             "sun.",
+            "com.sun.net.",
             "io.ordeal.jvm.machine.",
             "io.ordeal.jvm.hook.",
             "io.ordeal.jvm.statics.",
@@ -58,12 +59,15 @@ final class ProgramFrames {
         return String.join("/", entries.stream().map(frame -> type(frame) + "." + method(frame)).toList());
     }
 
-    /** A nested class counts as its outer one. */
+    /** Returns the simple name of a class. An anonymous one counts as the class around it. */
     private static String type(StackFrame frame) {
         String name = frame.getClassName();
-        int from = name.lastIndexOf('.') + 1;
-        int nested = name.indexOf('$', from + 1);
-        return name.substring(from, nested < 0 ? name.length() : nested);
+        String[] parts = name.substring(name.lastIndexOf('.') + 1).split("[$]", -1);
+        String type = parts[0];
+        for (String part : parts) {
+            type = !part.isEmpty() && Character.isUpperCase(part.charAt(0)) ? part : type;
+        }
+        return type;
     }
 
     /** A lambda counts as the method that has it. */

@@ -110,9 +110,8 @@ final class TargetResolver {
     }
 
     static Selection follower(ClusterView view, List<NodeName> shuffled) {
-        var chosen = first(
-                1,
-                shuffled.stream().filter(node -> !view.leaders().contains(node)).toList());
+        List<NodeName> leading = view.leaders().isEmpty() && shuffled.size() > 1 ? view.busiest().stream().toList() : view.leaders();
+        var chosen = first(1, shuffled.stream().filter(node -> !leading.contains(node)).toList());
         return view.leaders().isEmpty()
                 ? new Selection(chosen.nodes(), Optional.of("no leader known, a node at random instead"))
                 : chosen;
