@@ -114,7 +114,7 @@ class AmbushDriverTest {
 
     @Test
     void errorIsFollowedByReadsAndACleanRestartAndAlsoHitsStarts() {
-        Outcome run = run(scheduled("1s ambush error sync log or truncate log"));
+        Outcome run = run(plan(1, 60).build().with(Schedule.parse("1s ambush error sync log or truncate log")));
 
         assertThat(run.results().verdict()).isEqualTo(Verdict.VALID);
         assertThat(run.results().crashPoints().strikes().keySet())

@@ -103,7 +103,7 @@ class MissingElementsTest {
 
     @Test
     void waitForAnElementIsNoOutage() {
-        TestPlan plan = plan().grace(Duration.ofSeconds(30)).build();
+        TestPlan plan = plan().build();
         List<Event> events = run(plan, LOSES_AT_FIVE);
         var inside = new WhiteBoxFindings(List.of(), ClusterEvents.NONE);
 
