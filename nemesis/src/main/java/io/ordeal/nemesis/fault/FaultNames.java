@@ -20,6 +20,9 @@ public final class FaultNames {
      * @param membersChange whether the fault may name nodes that join later
      */
     public static Optional<String> problem(Fault fault, Roles roles, List<NodeName> nodes, boolean membersChange) {
+        if (cutsOffOneNode(fault, roles, nodes)) {
+            return Optional.empty();
+        }
         return selectedRoles(fault)
                 .flatMap(role -> ofRole(fault, role, roles).stream())
                 .findFirst()
@@ -31,6 +34,15 @@ public final class FaultNames {
                         .findFirst())
                 .or(() -> overlap(fault, roles))
                 .map(problem -> "'%s' %s".formatted(fault.text(), problem));
+    }
+
+    /** A node that is cut off from all others also loses its links to the spared ones. */
+    private static boolean cutsOffOneNode(Fault fault, Roles roles, List<NodeName> nodes) {
+        return fault instanceof Fault.Partition(PartitionSpec.Groups(var groups))
+                && groups.size() == 2
+                && groups.getFirst().size() == 1
+                && !roles.isSpared(groups.getFirst().getFirst())
+                && fault.namedNodes().equals(new TreeSet<>(nodes));
     }
 
     private static Stream<String> selectedRoles(Fault fault) {

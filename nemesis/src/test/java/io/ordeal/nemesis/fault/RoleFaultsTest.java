@@ -2,6 +2,7 @@ package io.ordeal.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ordeal.nemesis.schedule.RandomWalk;
 import io.ordeal.nemesis.topology.ClusterView;
 import io.ordeal.nemesis.topology.NodeName;
 import io.ordeal.nemesis.topology.NodeRole;
@@ -170,6 +171,14 @@ class RoleFaultsTest {
         assertThat(problem.apply("partition db | monitor")).contains("monitor, which is spared");
         assertThat(problem.apply("partition db | db-1")).contains("db-1 in two groups");
         assertThat(problem.apply("partition leader of db | etcd proxy")).isEmpty();
+    }
+
+    @Test
+    void nodeThatASearchCutsOffLosesItsLinksToSparedNodes() {
+        Fault cut = RandomWalk.isolation(LEADER, ROLES.nodes());
+        assertThat(FaultNames.problem(cut, ROLES, ROLES.nodes(), false)).isEmpty();
+        Fault ofSpared = RandomWalk.isolation(MONITOR, ROLES.nodes());
+        assertThat(FaultNames.problem(ofSpared, ROLES, ROLES.nodes(), false)).isPresent();
     }
 
     @Test
