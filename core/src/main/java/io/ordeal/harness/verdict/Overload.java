@@ -2,18 +2,21 @@ package io.ordeal.harness.verdict;
 
 import static java.util.stream.Collectors.joining;
 
+import io.ordeal.harness.events.FaultWindow;
 import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.run.EndedNode;
 import io.ordeal.harness.run.PressureSample;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.cluster.NodeMonitor.CpuSample;
 import io.ordeal.nemesis.cluster.NodeMonitor.CpuTime;
+import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Decides whether the host or the harness, and not the store, may have kept clients from being served. */
 final class Overload {
@@ -23,6 +26,8 @@ final class Overload {
 
     /** The same if nodes were starved for this part of the outage. */
     private static final int STARVED_PART = 3;
+
+    private static final Pattern CLOCK = Pattern.compile("(?i)\\bclocks?\\s");
 
     private final TestPlan plan;
     private final History history;
@@ -44,6 +49,7 @@ final class Overload {
     Finding outage(String checker, String what, long from, long until, Duration lag) {
         Optional<String> excuse = killedFromOutside(until)
                 .or(() -> heldDown(until))
+                .or(() -> endedOverClocks(until))
                 .or(() -> starvation(from, until).filter(ignored -> ended.isEmpty()))
                 .or(() -> lateness(lag, until - from))
                 .or(() -> ShortTimeout.between(plan, history, from, until).filter(ignored -> ended.isEmpty()));
@@ -74,6 +80,23 @@ final class Overload {
                 .filter(ignored -> until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE))
                 .map(node ->
                         node.node() + " ended by itself, and Ordeal did not start it again as its supervisor would");
+    }
+
+    /** Some stores end on purpose if clocks differ. Ordeal does not start their nodes when it resets the clocks. */
+    private Optional<String> endedOverClocks(long until) {
+        boolean blameClocks = !ended.isEmpty()
+                && ended.stream()
+                        .allMatch(node -> node.restart() == EndedNode.Restart.RUNS
+                                && node.errors().stream().anyMatch(CLOCK.asPredicate()));
+        return blameClocks && until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE) && hadWrongClock()
+                ? Optional.of(ended.getFirst().node()
+                        + " ended by itself with an error about clocks, and Ordeal did not start it again after it had reset them")
+                : Optional.empty();
+    }
+
+    private boolean hadWrongClock() {
+        return FaultWindow.in(history.events()).stream()
+                .anyMatch(fault -> fault.injection().fault() instanceof Fault.SkewClocks && fault.tookEffect());
     }
 
     /** A node that has served after an outage was not ended before it. */
