@@ -71,6 +71,9 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
     private static final int SHORTEST_WALK = 8;
     private static final int LONGEST_WALK = 45;
 
+    /** Some walks begin with a node that is away for this many seconds. */
+    private static final int ABSENCE = 8;
+
     TestPlan plan(TestPlan plain, List<FaultPackage> packages) {
         SplittableRandom random = new SplittableRandom(number).split();
         SplittableRandom load = random.split();
@@ -183,7 +186,11 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
         if (random.nextInt(3) > 0) {
             order.sort(Comparator.comparing(node -> !node.value().equals(known.leader())));
         }
-        var times = new RandomWalk.Times(Math.min(pace, time.toMillis() / 4000.0), start, failover);
+        boolean mayTakeAway = victims.size() > 1 && RandomWalk.canTakeAway(chosen) && !isSet.test("time-limit") && !known.equals(StoreTimes.UNKNOWN);
+        int absence = mayTakeAway && random.nextInt(calm.powerFailures() ? 2 : 4) == 0 ? ABSENCE : 0;
+        // The walk after an absence is about the return of that node, so it is short.
+        time = absence > 0 ? Duration.ofSeconds(absence + Math.round(start) + SHORTEST_WALK) : time;
+        var times = new RandomWalk.Times(Math.min(pace, (time.toMillis() / 1000.0 - absence) / 4), start, failover, absence);
         // The main package gets twice as many steps.
         Schedule schedule = new RandomWalk(
                         Stream.concat(Stream.of(chosen.getFirst()), chosen.stream())

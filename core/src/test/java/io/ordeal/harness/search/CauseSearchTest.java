@@ -301,7 +301,18 @@ class CauseSearchTest {
                 .filteredOn(CauseSearchTest::killsWhileAnotherIsDown)
                 .hasSizeGreaterThan(15);
         assertThat(plans("")).allMatch(plan -> plan.timeLimit().equals(Duration.ofSeconds(15)));
-        assertThat(longCuts("; failover 9s")).isGreaterThan(10).isGreaterThan(2 * longCuts("; failover 300ms"));
+        assertThat(longCuts("; failover 9s")).isGreaterThan(8).isGreaterThan(2 * longCuts("; failover 300ms"));
+    }
+
+    @Test
+    void someWalksKillANodeThatCatchesUpAfterALongAbsence() {
+        assertThat(plans("; failover 300ms"))
+                .map(plan -> plan.schedule().faults())
+                .filteredOn(steps -> steps.size() > 2
+                        && steps.get(1).at().minus(steps.get(0).at()).toMillis() > 7900
+                        && steps.get(2).fault() instanceof Fault.Kill
+                        && steps.get(2).fault().namedNodes().equals(steps.get(0).fault().namedNodes()))
+                .hasSizeGreaterThan(5);
     }
 
     @Test

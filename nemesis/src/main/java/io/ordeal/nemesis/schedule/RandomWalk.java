@@ -34,8 +34,9 @@ public final class RandomWalk {
      * @param pace the mean time between two steps
      * @param start how long a node takes to start
      * @param failover how long the store takes to replace its leader; 0 if that is not known
+     * @param absence how long a node is away before the walk, so that it has to catch up from a snapshot; 0 if none is
      */
-    public record Times(double pace, double start, double failover) {}
+    public record Times(double pace, double start, double failover, double absence) {}
 
     private final List<FaultPackage> packages;
     private final List<NodeName> nodes;
@@ -88,7 +89,8 @@ public final class RandomWalk {
 
     public Schedule draw(Duration run) {
         double end = run.toMillis() / 1000.0 - Math.min(REST, run.toMillis() / 10_000.0);
-        for (double at = Math.min(end / 4, random.nextDouble(0.5, 2)); at < end; ) {
+        double at = Math.min(end / 4, random.nextDouble(0.5, 2));
+        for (at = times.absence() > 0 ? afterAbsence(at) : at; at < end; ) {
             List<NodeName> running = victims.stream().filter(this::runs).toList();
             Fault step = running.isEmpty() || random.nextInt(victims.size() / 2 + 2) < heals.size()
                     ? heal()
@@ -98,6 +100,23 @@ public final class RandomWalk {
         }
         heals.keySet().forEach(heal -> add(end, heal));
         return new Schedule(steps);
+    }
+
+    /** Takes any node away, brings it back, and gives it a fault while it catches up. Returns the time of the next step. */
+    private double afterAbsence(double begin) {
+        last = any(victims);
+        boolean isCutOff = packages.stream().noneMatch(each -> each.name().equals("kill"));
+        add(begin, isCutOff ? isolation(last, nodes) : new Fault.Terminate(Target.of(last)));
+        add(begin + times.absence(), isCutOff ? new Fault.Heal() : new Fault.Start(Target.of(last)));
+        double at = begin + times.absence() + (isCutOff ? 0 : times.start()) + logUniform(random, 0.2, 4);
+        Fault step = withHeal(isCutOff ? aimed(any(packages), Target.of(last)) : new Fault.Kill(Target.of(last)));
+        add(at, step);
+        return at + pause(step);
+    }
+
+    /** Returns whether a walk of these packages can begin with the absence of a node. */
+    public static boolean canTakeAway(List<FaultPackage> packages) {
+        return packages.stream().anyMatch(each -> List.of("kill", "partition").contains(each.name()));
     }
 
     private boolean runs(NodeName node) {
@@ -122,7 +141,11 @@ public final class RandomWalk {
             return fault;
         }
         last = running.contains(last) && (steps.isEmpty() || random.nextBoolean()) ? last : any(running);
-        Fault fault = aimed(any(packages), Target.of(last));
+        return withHeal(aimed(any(packages), Target.of(last)));
+    }
+
+    /** Remembers how to heal a fault of the last node. */
+    private Fault withHeal(Fault fault) {
         Optional<Fault> heal = fault.stopsNodes()
                 ? Optional.of(fault.isKill() ? new Fault.Start(Target.of(last)) : new Fault.Resume(Target.of(last)))
                 : fault.healedBy();
