@@ -89,8 +89,9 @@ final class Overload {
                         .allMatch(node -> node.restart() == EndedNode.Restart.RUNS
                                 && node.errors().stream().anyMatch(CLOCK.asPredicate()));
         return blameClocks && until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE) && hadWrongClock()
-                ? Optional.of(ended.getFirst().node()
-                        + " ended by itself with an error about clocks, and Ordeal did not start it again after it had reset them")
+                ? Optional.of(
+                        ended.getFirst().node()
+                                + " ended by itself with an error about clocks, and Ordeal did not start it again after it had reset them")
                 : Optional.empty();
     }
 
