@@ -66,13 +66,15 @@ final class RocketMqCluster {
 
     private void start(int port, String main, String settings) throws IOException {
         Path home = Files.createDirectories(home(port));
-        List<String> command = new ArrayList<>(List.of("java", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
+        List<String> command =
+                new ArrayList<>(List.of("java", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
         for (String name : List.of("java.lang", "java.nio", "jdk.internal.ref", "sun.nio.ch")) {
             command.add("--add-opens=java.base/" + name + "=ALL-UNNAMED");
         }
         command.addAll(List.of("-Duser.home=" + home, "-Djava.io.tmpdir=" + home, "-Drocketmq.home.dir=" + home));
         command.addAll(List.of("-Dtls.server.mode=disabled", "-cp", System.getProperty("java.class.path"), main));
-        command.addAll(List.of("-c", Files.writeString(home.resolve("settings"), settings).toString()));
+        command.addAll(List.of(
+                "-c", Files.writeString(home.resolve("settings"), settings).toString()));
         processes.put(
                 port,
                 new ProcessBuilder(command)

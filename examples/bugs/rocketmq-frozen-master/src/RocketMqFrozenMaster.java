@@ -65,7 +65,10 @@ public final class RocketMqFrozenMaster {
         cluster.signal(old, "STOP");
         require(within(60, () -> master() != old), "a new master");
         int master = master();
-        int slave = BROKERS.stream().filter(port -> port != old && port != master).findFirst().orElseThrow();
+        int slave = BROKERS.stream()
+                .filter(port -> port != old && port != master)
+                .findFirst()
+                .orElseThrow();
         System.out.printf("The master %d is frozen. The controller has elected %d.%n", old, master);
         boolean waits = !within(6, this::send) && lastConnection(slave).endsWith(":" + (old + 1));
         if (waits) {
@@ -100,7 +103,10 @@ public final class RocketMqFrozenMaster {
             Message message = new Message(RocketMqCluster.TOPIC, "text".getBytes(UTF_8));
             return producer.send(message).getSendStatus() == SendStatus.SEND_OK;
         } catch (Exception e) {
-            lastError = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()).lines().findFirst().orElse("");
+            lastError = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage())
+                    .lines()
+                    .findFirst()
+                    .orElse("");
             return false;
         }
     }

@@ -80,7 +80,8 @@ public final class RocketMqIsolatedMaster {
         for (Thread sender : senders) {
             sender.join();
         }
-        List<Integer> alone = acknowledged.stream().filter(number -> number > before).toList();
+        List<Integer> alone =
+                acknowledged.stream().filter(number -> number > before).toList();
         System.out.println("The master that is cut off has answered SEND_OK to: " + alone);
         sites.setLink("up");
         System.out.println("The link is up again.");
@@ -99,20 +100,26 @@ public final class RocketMqIsolatedMaster {
             return found.contains(numbers.get());
         });
         System.out.println("A consumer reads: " + found);
-        System.out.println("Lost: " + acknowledged.stream().filter(number -> !found.contains(number)).toList());
+        System.out.println("Lost: "
+                + acknowledged.stream()
+                        .filter(number -> !found.contains(number))
+                        .toList());
     }
 
     private void awaitService(String master) throws Exception {
         await("service by " + master, () -> {
             ReplicasInfo now = replicas();
-            return now.getMasterAddress().startsWith(master) && now.getInSyncReplicas().size() == 2 && send();
+            return now.getMasterAddress().startsWith(master)
+                    && now.getInSyncReplicas().size() == 2
+                    && send();
         });
         System.out.printf("The master is %s. Both brokers are in sync, and have message %d.%n", master, numbers.get());
     }
 
     private boolean send() throws Exception {
         int number = numbers.incrementAndGet();
-        Message message = new Message(RocketMqSites.TOPIC, Integer.toString(number).getBytes(UTF_8));
+        Message message =
+                new Message(RocketMqSites.TOPIC, Integer.toString(number).getBytes(UTF_8));
         return producer.send(message, QUEUE).getSendStatus() == SendStatus.SEND_OK && acknowledged.add(number);
     }
 

@@ -70,7 +70,8 @@ final class RocketMqSites {
         }
         command.addAll(List.of("-Duser.home=" + home, "-Djava.io.tmpdir=" + home, "-Drocketmq.home.dir=" + home));
         command.addAll(List.of("-Dtls.server.mode=disabled", "-cp", System.getProperty("java.class.path"), main));
-        command.addAll(List.of("-c", Files.writeString(home.resolve("settings"), settings).toString()));
+        command.addAll(List.of(
+                "-c", Files.writeString(home.resolve("settings"), settings).toString()));
         new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile())
@@ -79,7 +80,11 @@ final class RocketMqSites {
 
     /** @param state "up" or "down" */
     void setLink(String state) throws IOException, InterruptedException {
-        if (new ProcessBuilder("ip", "link", "set", "near", state).inheritIO().start().waitFor() != 0) {
+        if (new ProcessBuilder("ip", "link", "set", "near", state)
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                != 0) {
             throw new IOException("The link cannot be set " + state);
         }
     }

@@ -45,7 +45,8 @@ class LateReadsTest {
 
     private Verdict verdict(boolean linearizable) {
         var workload = new SetWorkload(linearizable);
-        return RunAnalysis.analyze(Plans.plan(1), workload, History.of(events), WhiteBoxFindings.NONE, Limits.standard())
+        return RunAnalysis.analyze(
+                        Plans.plan(1), workload, History.of(events), WhiteBoxFindings.NONE, Limits.standard())
                 .findings()
                 .getFirst()
                 .verdict();
