@@ -93,5 +93,7 @@ log:
   append: POST /append/$key/$value
   poll: GET /poll/$key/$offset
 known:
-  # The new bug examples/bugs/rocketmq-isolated-master. The lost file plays no part.
+  # All are the new bug examples/bugs/rocketmq-isolated-master. The lost file in the last one plays no part.
+  - "log: offset that goes back; needs partition"
+  - "log: two elements at one offset; needs impair"
   - "log: two elements at one offset; needs impair, partition, pause, power failure; at store/index/N, from DefaultMappedFile.init"
