@@ -41,3 +41,6 @@ set:
   read: GET /read/$key
 ids:
   generate: POST /next
+known:
+  # Bug: pruning loses the elements of a former node. A port has fixed it: https://github.com/akkadotnet/akka.net/pull/8220
+  - "set-full-linearizable: missing element; needs kill"
