@@ -328,7 +328,7 @@ final class Recovery {
         return (answered.isEmpty() ? "no client was" : names()) + limit + reason();
     }
 
-    /** Returns the error of the last request that was not answered, in parentheses and without a page of HTML; empty if there is none. */
+    /** Returns the error of the last request that was not answered, in parentheses and without further lines or a page of HTML; empty if there is none. */
     private String reason() {
         return unanswered.values().stream()
                 .flatMap(open -> open.values().stream())
@@ -336,7 +336,7 @@ final class Recovery {
                         operation -> operation.invocation().time()))
                 .flatMap(Operation::completion)
                 .flatMap(Completion::error)
-                .map(error -> " (" + error.replaceFirst("(?is)[\\s:]*<(!doctype|html).*", "") + ")")
+                .map(error -> " (" + error.replaceFirst("(?is)[\\s:]*(<(!doctype|html)|\\R).*", "") + ")")
                 .orElse("");
     }
 

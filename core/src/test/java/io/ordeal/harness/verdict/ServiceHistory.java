@@ -68,6 +68,10 @@ final class ServiceHistory {
         return reads(client, from, until, Outcome.FAIL, Optional.of("cannot connect"), Optional.empty());
     }
 
+    ServiceHistory refusedWith(String error, int client, double from, double until) {
+        return reads(client, from, until, Outcome.FAIL, Optional.of(error), Optional.empty());
+    }
+
     private ServiceHistory reads(
             int client, double from, double until, Outcome outcome, Optional<String> error, Optional<Responder> node) {
         for (double time = from; time < until - 0.05; time += 0.1) {

@@ -335,4 +335,14 @@ class ServiceTest {
         }
         assertThat(history.judged(ServiceHistory.plan(15)).outages()).isEmpty();
     }
+
+    @Test
+    void outageQuotesOnlyTheFirstLineOfAnError() {
+        var history = new ServiceHistory().allServed(0, 5).healed(41);
+        for (int client = 0; client < 3; client++) {
+            history.refusedWith("File corrupted\n\tat Page.read(Page.java:590)", client, 5, 80);
+        }
+        assertThat(ServiceHistory.finding(history.judged(ServiceHistory.plan(41)), "recovery").summary())
+                .contains("(File corrupted)");
+    }
 }
