@@ -56,7 +56,8 @@ final class ProgramCluster implements Cluster {
                 .network()
                 .busiest(view.running().stream().map(NodeName::value).toList())
                 .map(NodeName::new);
-        timeline.execute(() -> seen.accept(view.withoutDisk(unused).withBusiest(busiest)));
+        ClusterView whole = view.withoutDisk(unused).withBusiest(busiest).withEnding(faults.ending());
+        timeline.execute(() -> seen.accept(whole));
     }
 
     @Override

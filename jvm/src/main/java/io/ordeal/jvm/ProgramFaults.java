@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -147,6 +148,13 @@ final class ProgramFaults {
             simulation.exit(process, TERMINATED);
         }
         return new NodeEffect(node, true, "ends");
+    }
+
+    /** Returns the nodes that a fault has terminated, and whose process still runs. */
+    SortedSet<NodeName> ending() {
+        SortedSet<NodeName> running = nodes.those(process -> !process.isOver());
+        running.retainAll(ended);
+        return running;
     }
 
     /** A process that is still in its shutdown hooks or has survived SIGTERM is killed first, or its node would stay down. */

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ordeal.jvm.machine.ProgramSimulation;
 import io.ordeal.jvm.machine.SimulatedProcess;
+import io.ordeal.nemesis.cluster.Cluster;
 import io.ordeal.nemesis.cluster.NodeMonitor.EndedProcess;
+import io.ordeal.nemesis.cluster.VirtualTimeline;
 import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.DiskLoss;
 import io.ordeal.nemesis.fault.Fault;
+import io.ordeal.nemesis.fault.FaultEvidence;
 import io.ordeal.nemesis.fault.KillMode;
 import io.ordeal.nemesis.fault.NodeEffect;
+import io.ordeal.nemesis.fault.ResolvedFault;
 import io.ordeal.nemesis.fault.Target;
 import io.ordeal.nemesis.topology.NodeName;
 import java.io.FileOutputStream;
@@ -23,9 +27,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -225,6 +231,20 @@ class ProcessEndTest {
             start("stuck");
             inject(new Fault.Terminate(NODE));
             inject(new Fault.Start(NODE));
+            assertThat(output()).isEqualTo("goes on\ngoes on\n");
+        }
+
+        void startOfAllNodesReachesProcessThatIsStillEnding() throws Exception {
+            var timeline = new VirtualTimeline();
+            Cluster cluster = start("stuck").attach(timeline);
+            var done = new ArrayList<FaultEvidence>();
+            for (Fault fault : List.of(new Fault.Terminate(NODE), new Fault.Start())) {
+                done.clear();
+                cluster.observe(view -> cluster.inject(
+                        ResolvedFault.of(fault, view, new Random(1)).fault(), done::add));
+                timeline.runUntil(() -> !done.isEmpty());
+                Thread.sleep(100);
+            }
             assertThat(output()).isEqualTo("goes on\ngoes on\n");
         }
 

@@ -38,7 +38,7 @@ public record ResolvedFault(Fault fault, Optional<String> remark) {
                 on(TargetResolver.select(target, view, view.running(), random), Fault.Terminate::new);
             case Fault.Pause(Target target) ->
                 on(TargetResolver.select(target, view, view.running(), random), Fault.Pause::new);
-            case Fault.Start(Target target) -> healing(target, view, view.down(), random, Fault.Start::new);
+            case Fault.Start(Target target) -> healing(target, view, view.startable(), random, Fault.Start::new);
             case Fault.Resume(Target target) -> healing(target, view, view.paused(), random, Fault.Resume::new);
             case Fault.Impair(Target target, Impairment how) ->
                 on(TargetResolver.selectToDegrade(target, view, random), nodes -> new Fault.Impair(nodes, how));

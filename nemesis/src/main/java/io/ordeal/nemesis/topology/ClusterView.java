@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param withoutDisk nodes that have no data folder, and so get no faults of disks
  * @param roles of the nodes; the nemesis adds them from its plan
  * @param busiest the node that clearly sends the most to the others. It probably leads, so it gets the faults of an unknown leader
+ * @param ending nodes that a fault has told to end, and whose process still runs
  */
 public record ClusterView(
         List<NodeName> nodes,
@@ -27,7 +28,8 @@ public record ClusterView(
         SortedSet<NodeName> upgradable,
         SortedSet<NodeName> withoutDisk,
         Roles roles,
-        Optional<NodeName> busiest) {
+        Optional<NodeName> busiest,
+        SortedSet<NodeName> ending) {
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -36,33 +38,55 @@ public record ClusterView(
         paused = Collections.unmodifiableSortedSet(new TreeSet<>(paused));
         upgradable = Collections.unmodifiableSortedSet(new TreeSet<>(upgradable));
         withoutDisk = Collections.unmodifiableSortedSet(new TreeSet<>(withoutDisk));
+        ending = Collections.unmodifiableSortedSet(new TreeSet<>(ending));
     }
 
     /** The state of a cluster whose nodes have a single version. */
     public ClusterView(
             List<NodeName> nodes, List<NodeName> leaders, SortedSet<NodeName> down, SortedSet<NodeName> paused) {
-        this(nodes, leaders, down, paused, Collections.emptySortedSet(), Collections.emptySortedSet(), Roles.NONE, Optional.empty());
+        this(
+                nodes,
+                leaders,
+                down,
+                paused,
+                Collections.emptySortedSet(),
+                Collections.emptySortedSet(),
+                Roles.NONE,
+                Optional.empty(),
+                Collections.emptySortedSet());
     }
 
     public ClusterView withUpgradable(SortedSet<NodeName> others) {
-        return new ClusterView(nodes, leaders, down, paused, others, withoutDisk, roles, busiest);
+        return new ClusterView(nodes, leaders, down, paused, others, withoutDisk, roles, busiest, ending);
     }
 
     /** Returns this view with the nodes that have no data folder. */
     public ClusterView withoutDisk(Collection<NodeName> stateless) {
-        return new ClusterView(nodes, leaders, down, paused, upgradable, new TreeSet<>(stateless), roles, busiest);
+        return new ClusterView(
+                nodes, leaders, down, paused, upgradable, new TreeSet<>(stateless), roles, busiest, ending);
     }
 
     public ClusterView withLeaders(List<NodeName> found) {
-        return new ClusterView(nodes, found, down, paused, upgradable, withoutDisk, roles, busiest);
+        return new ClusterView(nodes, found, down, paused, upgradable, withoutDisk, roles, busiest, ending);
     }
 
     public ClusterView withRoles(Roles ofNodes) {
-        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, ofNodes, busiest);
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, ofNodes, busiest, ending);
     }
 
     public ClusterView withBusiest(Optional<NodeName> node) {
-        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, roles, node);
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, roles, node, ending);
+    }
+
+    public ClusterView withEnding(SortedSet<NodeName> others) {
+        return new ClusterView(nodes, leaders, down, paused, upgradable, withoutDisk, roles, busiest, others);
+    }
+
+    /** Returns the nodes that are down, or soon will be. */
+    public SortedSet<NodeName> startable() {
+        var startable = new TreeSet<>(down);
+        startable.addAll(ending);
+        return startable;
     }
 
     public boolean hasRoles() {
