@@ -94,8 +94,7 @@ ids:
   generate: {request: POST /generate, refused: 409}
 known:
   # Not promised: a leader that is cut off shows documents that it has not acknowledged, and drops them later.
+  # This line also covers the loss of an acknowledged document in a partition.
   - "set-full: missing element; needs partition"
   # Not proven without Ordeal: after a restart, a replica leads and takes versioned updates before it has replayed its log.
   - "unique-ids; needs clock, partition, power failure; at data_N_replica_N/data/index/_q.fnm, from FSDirectory$FSIndexOutput.<init>"
-  # Not explained: after errors of the disks, no replica shows documents that were acknowledged a minute before.
-  - "set-full: missing element; needs disk, disk slow, impair, pause"

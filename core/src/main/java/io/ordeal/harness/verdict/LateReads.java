@@ -16,7 +16,7 @@ final class LateReads {
 
     private LateReads() {}
 
-    /** Makes a finding unknown if its only violations are elements that are missing from sets that the recovery has not read. */
+    /** Makes a finding unknown if its only violations are elements that are missing from sets that no whole recovery has read. */
     static Finding excusing(Finding finding, RunPhases phases) {
         if (!finding.checker().equals(CHECKER)
                 || finding.verdict() != Verdict.INVALID
@@ -24,6 +24,7 @@ final class LateReads {
             return finding;
         }
         Set<Object> read = phases.recovery().stream()
+                .filter(ignored -> !phases.interrupted())
                 .filter(operation -> operation.f().equals("read") && operation.outcome() == Outcome.OK)
                 .map(operation -> operation.argument() instanceof List<?> pair ? pair.getFirst() : "")
                 .collect(toSet());
@@ -33,8 +34,8 @@ final class LateReads {
         return new Finding(
                 CHECKER,
                 Verdict.UNKNOWN,
-                "the last read of %s lacks elements, but it may be late: no read of that set succeeded after the faults"
-                        .formatted(sets.invalid().getFirst().key()));
+                "the last read of %s lacks elements, but it may be late: %s"
+                        .formatted(sets.invalid().getFirst().key(), phases.interrupted() ? "the run was interrupted" : "no read of that set succeeded after the faults"));
     }
 
     private static boolean onlyLacks(OfKey set) {

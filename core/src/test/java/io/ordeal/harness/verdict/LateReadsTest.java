@@ -64,6 +64,11 @@ class LateReadsTest {
     }
 
     @Test
+    void lateReadIsNoLossIfTheRecoveryIsInterrupted() {
+        assertThat(added(1).phase(TestRun.RECOVERY).read().phase(TestRun.INTERRUPTED).verdict(false)).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
     void elementThatIsMissingAfterTheFaultsIsLost() {
         assertThat(added(1).phase(TestRun.RECOVERY).read().verdict(false)).isEqualTo(Verdict.INVALID);
     }
