@@ -42,5 +42,5 @@ set:
 ids:
   generate: POST /next
 known:
-  # Bug: pruning loses the elements of a former node. A port has fixed it: https://github.com/akkadotnet/akka.net/pull/8220
+  # Bug, fixed only in Akka.NET: pruning loses elements. See examples/bugs/pekko-pruned-elements.
   - "set-full-linearizable: missing element; needs kill"
