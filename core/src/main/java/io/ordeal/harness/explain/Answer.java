@@ -157,7 +157,12 @@ final class Answer {
                 .orElse("");
         last.ifPresent(it -> told.add(it.fault()));
         return Optional.of(last.map(it -> "%s %s and back at %s"
-                                .formatted(it.fault().injection().fault() instanceof Fault.Terminate ? "shut down" : "killed", DataLoss.time(it.fault()), OperationTime.seconds(started)))
+                                .formatted(
+                                        it.fault().injection().fault() instanceof Fault.Terminate
+                                                ? "shut down"
+                                                : "killed",
+                                        DataLoss.time(it.fault()),
+                                        OperationTime.seconds(started)))
                         .orElse("restarted at " + OperationTime.seconds(started))
                 + log);
     }

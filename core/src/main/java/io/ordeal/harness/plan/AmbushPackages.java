@@ -46,8 +46,7 @@ public final class AmbushPackages {
     /** Returns the schedule of a run without other faults. The ambush is set all the time, since a rare step may come at any time. */
     public static Schedule alone(Fault ambush, Duration run) {
         Duration quiet = Duration.ofMillis(Math.min(QUIET.toMillis(), run.toMillis() / 10));
-        return new Schedule(List.of(
-                new ScheduledFault(quiet, ambush),
-                new ScheduledFault(run.minus(quiet), new Fault.Disarm())));
+        return new Schedule(
+                List.of(new ScheduledFault(quiet, ambush), new ScheduledFault(run.minus(quiet), new Fault.Disarm())));
     }
 }

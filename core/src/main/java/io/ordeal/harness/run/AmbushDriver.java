@@ -275,13 +275,15 @@ final class AmbushDriver {
         Consumer<FaultEvidence> end = faults.beginKill(terminate, remark(strike));
         Runnable shutdown = () -> faults.kill(terminate, evidence -> {
             String text = "ends" + strike.map(it -> " " + it.cause()).orElse("");
-            end.accept(FaultEvidence.ofAll(
-                    List.of(new NodeEffect(node, evidence.tookEffect() || strike.isPresent(), text).withAmbush(strike))));
+            end.accept(FaultEvidence.ofAll(List.of(
+                    new NodeEffect(node, evidence.tookEffect() || strike.isPresent(), text).withAmbush(strike))));
             long until = timeline.nanos() + LONGEST_SHUTDOWN.toNanos();
             whileRunning(node, () -> timeline.nanos() >= until, then);
         });
         if (strike.isPresent()) {
-            pause(++errors % 2 == 0 ? Duration.ZERO : AFTER_ERROR, () -> whileRunning(node, faults.read(node), shutdown));
+            pause(
+                    ++errors % 2 == 0 ? Duration.ZERO : AFTER_ERROR,
+                    () -> whileRunning(node, faults.read(node), shutdown));
         } else {
             shutdown.run();
         }

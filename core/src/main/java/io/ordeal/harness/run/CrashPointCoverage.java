@@ -123,10 +123,15 @@ public record CrashPointCoverage(SortedSet<CrashPoint> points, SortedMap<Strike,
             return List.of();
         }
         String row = "%8s%7s%6s%7s  %s";
-        var lines = new ArrayList<>(List.of(summary() + ":", row.formatted("before", "after", "fail", "error", "point")));
+        var lines =
+                new ArrayList<>(List.of(summary() + ":", row.formatted("before", "after", "fail", "error", "point")));
         for (CrashPoint point : points) {
             lines.add(row.formatted(
-                    cell(Attack.BEFORE, point), cell(Attack.AFTER, point), cell(Attack.FAIL, point), cell(Attack.ERROR, point), point));
+                    cell(Attack.BEFORE, point),
+                    cell(Attack.AFTER, point),
+                    cell(Attack.FAIL, point),
+                    cell(Attack.ERROR, point),
+                    point));
         }
         return lines;
     }

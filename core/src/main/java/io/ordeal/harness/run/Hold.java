@@ -220,7 +220,9 @@ final class Hold {
     }
 
     private boolean isOver(SortedSet<NodeName> core, long limit, long now) {
-        return plan.failover().isPositive() ? now >= limit : player.grace.isOver(limit, now, FaultTargets.names(core) + " to serve");
+        return plan.failover().isPositive()
+                ? now >= limit
+                : player.grace.isOver(limit, now, FaultTargets.names(core) + " to serve");
     }
 
     private void heal() {

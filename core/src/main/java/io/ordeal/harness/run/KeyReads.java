@@ -52,7 +52,8 @@ final class KeyReads {
         this.recorder = recorder;
         this.missing = missing;
         this.dataTypes = workload.parts().stream()
-                .filter(part -> part instanceof NamedWorkload named && named.kind().isPresent())
+                .filter(part ->
+                        part instanceof NamedWorkload named && named.kind().isPresent())
                 .toList();
     }
 
@@ -84,7 +85,8 @@ final class KeyReads {
         long began = recorder.now();
         List<NodeName> serving = plan.roles().servingAmong(plan.members());
         boolean hasClients = serving.contains(node) && serving.indexOf(node) < plan.concurrency();
-        isReader = process -> !hasClients || ClientRouting.node(process, serving).equals(node);
+        isReader =
+                process -> !hasClients || ClientRouting.node(process, serving).equals(node);
         unread.clear();
         unread.putAll(latest);
         pending.clear();

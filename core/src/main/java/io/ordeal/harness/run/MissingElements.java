@@ -57,7 +57,8 @@ final class MissingElements {
             if (end.outcome() == Outcome.OK && end.value() instanceof List<?> pair && pair.size() == 2) {
                 String set = String.valueOf(pair.getFirst());
                 if (end.f().equals("add") && pair.getLast() != null) {
-                    added.computeIfAbsent(set, ignored -> new LinkedHashMap<>()).putIfAbsent(pair.getLast(), end.time());
+                    added.computeIfAbsent(set, ignored -> new LinkedHashMap<>())
+                            .putIfAbsent(pair.getLast(), end.time());
                 } else if (began != null && added.containsKey(set) && pair.getLast() instanceof List<?> elements) {
                     read(set, new LinkedHashSet<>(elements), began, ClientRouting.node(end.process(), serving));
                 }
@@ -73,7 +74,8 @@ final class MissingElements {
                 Absence over = absences.remove(element);
                 longestDelay = Math.max(longestDelay, over == null ? 0 : began - over.since());
             } else if (time < began) {
-                Absence absence = absences.computeIfAbsent(element, ignored -> new Absence(time, began, new TreeSet<>()));
+                Absence absence =
+                        absences.computeIfAbsent(element, ignored -> new Absence(time, began, new TreeSet<>()));
                 absence.nodes().add(node);
                 boolean lasts = began - absence.since() >= Math.max(LASTING, 2 * longestDelay);
                 if (loss.isEmpty() && hasSeenAny && lasts && absence.nodes().size() == serving.size()) {

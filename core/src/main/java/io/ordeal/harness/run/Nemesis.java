@@ -72,7 +72,13 @@ final class Nemesis {
     private Runnable started = () -> {};
 
     /** @param lag measures how long the harness itself is not scheduled */
-    Nemesis(TestPlan plan, Cluster cluster, Recorder recorder, SchedulingLag lag, KeyReads reads, SplittableRandom random) {
+    Nemesis(
+            TestPlan plan,
+            Cluster cluster,
+            Recorder recorder,
+            SchedulingLag lag,
+            KeyReads reads,
+            SplittableRandom random) {
         this.plan = plan;
         this.cluster = cluster;
         this.recorder = recorder;

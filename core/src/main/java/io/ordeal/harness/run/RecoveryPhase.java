@@ -60,7 +60,12 @@ final class RecoveryPhase {
     /** Until when clients go on because one of them has just read another key. */
     private long reading;
 
-    RecoveryPhase(RoundPlayer player, Interpreter interpreter, Generator requests, MissingElements missing, BooleanSupplier cancelled) {
+    RecoveryPhase(
+            RoundPlayer player,
+            Interpreter interpreter,
+            Generator requests,
+            MissingElements missing,
+            BooleanSupplier cancelled) {
         this.missing = missing;
         this.plan = player.plan;
         this.player = player;
@@ -143,7 +148,9 @@ final class RecoveryPhase {
         }
         player.observe(view -> {
             long now = now();
-            String awaited = missing.areAny() && player.service.failing().isEmpty() ? "the missing elements of sets" : "the store to serve";
+            String awaited = missing.areAny() && player.service.failing().isEmpty()
+                    ? "the missing elements of sets"
+                    : "the store to serve";
             if (isRunning && (!player.starts.mayComeBack(view) || player.grace.isOver(now, now, awaited))) {
                 limit = now;
             }

@@ -110,7 +110,8 @@ final class RoundPause {
             SortedSet<NodeName> missing = service.notBack();
             missing.removeIf(node -> view.down().contains(node) || starts.isDamaged(node) || starts.isGivenUp(node));
             if (missing.isEmpty()
-                    || player.grace.isOver(limit(), player.now().toNanos(), FaultTargets.names(missing) + " to serve")) {
+                    || player.grace.isOver(
+                            limit(), player.now().toNanos(), FaultTargets.names(missing) + " to serve")) {
                 starts.giveUp(missing);
                 stuck(view).ifPresentOrElse(stop, then);
             } else {

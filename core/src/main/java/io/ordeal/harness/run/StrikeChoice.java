@@ -123,7 +123,8 @@ final class StrikeChoice {
         List<Strike> known = candidates(running, ambush);
         Optional<Strike> best = leastTried(running, known);
         boolean isAllTried = best.filter(strike -> running.tries(strike) > 0).isPresent();
-        boolean isWide = ambush.pattern().equals(CrashPoint.ANY) || CrashPoint.alternatives(ambush.pattern()).size() > 1;
+        boolean isWide = ambush.pattern().equals(CrashPoint.ANY)
+                || CrashPoint.alternatives(ambush.pattern()).size() > 1;
         hasWatched = isAllTried && !hasWatched && isWide;
         running.aimAt(best.filter(ignored -> !hasWatched));
         var targets = new TreeSet<>(owed);

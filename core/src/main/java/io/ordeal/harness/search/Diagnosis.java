@@ -150,7 +150,8 @@ final class Diagnosis {
     /** An ambush always cuts the power, and so does a kill beside a fault of a disk. Kills take the place of the ambush. */
     private Trial withPlainKills(Trial probe) {
         List<FaultPeriod> faults = new ArrayList<>(FaultPeriod.in(probe.schedule()));
-        if (faults.removeIf(period -> period.fault().fault() instanceof Fault.CrashPointAmbush ambush && ambush.cutsPower())) {
+        if (faults.removeIf(
+                period -> period.fault().fault() instanceof Fault.CrashPointAmbush ambush && ambush.cutsPower())) {
             faults.addAll(FaultPeriod.in(Trial.schedule(smallest.symptom().strikes())));
         }
         if (faults.stream().anyMatch(period -> period.fault().fault().isKill())) {

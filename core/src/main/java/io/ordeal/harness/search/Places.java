@@ -90,7 +90,8 @@ record Places(List<NodeName> members, History history, List<FaultWindow> faults,
                         .flatMap(fault -> fault.injection().strike().stream())
                         .limit(1)
                         .filter(strike -> strike.attack().failsCall())
-                        .map(strike -> "failed " + plain(redaction.apply(strike.point().withoutCode())))
+                        .map(strike ->
+                                "failed " + plain(redaction.apply(strike.point().withoutCode())))
                         .toList();
     }
 

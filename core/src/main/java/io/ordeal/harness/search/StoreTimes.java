@@ -88,14 +88,17 @@ public record StoreTimes(long startMillis, long failoverMillis, String leader) i
         List<NodeName> serving = plan.roles().servingAmong(plan.members());
         var failing = new TreeSet<NodeName>();
         for (Operation operation : results.underFaults()) {
-            operation.completion().filter(end -> end.time() < time && end.time() >= time - RECENT).ifPresent(end -> {
-                NodeName node = ClientRouting.node(end.process(), serving);
-                if (end.outcome() == Outcome.OK) {
-                    failing.remove(node);
-                } else if (end.outcome() == Outcome.INFO || Answers.isRead(end)) {
-                    failing.add(node);
-                }
-            });
+            operation
+                    .completion()
+                    .filter(end -> end.time() < time && end.time() >= time - RECENT)
+                    .ifPresent(end -> {
+                        NodeName node = ClientRouting.node(end.process(), serving);
+                        if (end.outcome() == Outcome.OK) {
+                            failing.remove(node);
+                        } else if (end.outcome() == Outcome.INFO || Answers.isRead(end)) {
+                            failing.add(node);
+                        }
+                    });
         }
         return failing.isEmpty();
     }

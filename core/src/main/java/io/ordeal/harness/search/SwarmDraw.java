@@ -98,7 +98,8 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
         boolean losesPower = number % 2 != 0
                 && !trial.without().contains(Cause.POWER_FAILURE)
                 && packages.stream().anyMatch(each -> List.of("disk", "ambush").contains(each.name()));
-        boolean hasErrors = hasCrashPoints(plain) && isFree(plain) && !trial.without().contains(Cause.DISK);
+        boolean hasErrors =
+                hasCrashPoints(plain) && isFree(plain) && !trial.without().contains(Cause.DISK);
         List<String> usual = (plain.nodes() == 1 ? OTHERS_OF_ONE_NODE : OTHERS)
                 .stream().filter(name -> hasErrors || !name.equals("ambush")).toList();
         List<FaultPackage> chosen = new ArrayList<>(packages(usual, allowed, losesPower, random));
@@ -128,12 +129,16 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
     }
 
     private static List<NodeName> victims(TestPlan plan) {
-        return plan.members().stream().filter(node -> !plan.roles().isSpared(node)).toList();
+        return plan.members().stream()
+                .filter(node -> !plan.roles().isSpared(node))
+                .toList();
     }
 
     /** Returns whether the trial may have a schedule of its own. */
     private boolean isFree(TestPlan plan) {
-        return !isSet.test("density") && !plan.pacing().storm() && !victims(plan).isEmpty();
+        return !isSet.test("density")
+                && !plan.pacing().storm()
+                && !victims(plan).isEmpty();
     }
 
     /** The ambushes of Ordeal's own server wait for its events. */
@@ -186,11 +191,15 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
         if (random.nextInt(3) > 0) {
             order.sort(Comparator.comparing(node -> !node.value().equals(known.leader())));
         }
-        boolean mayTakeAway = victims.size() > 1 && RandomWalk.canTakeAway(chosen) && !isSet.test("time-limit") && !known.equals(StoreTimes.UNKNOWN);
+        boolean mayTakeAway = victims.size() > 1
+                && RandomWalk.canTakeAway(chosen)
+                && !isSet.test("time-limit")
+                && !known.equals(StoreTimes.UNKNOWN);
         int absence = mayTakeAway && random.nextInt(calm.powerFailures() ? 2 : 4) == 0 ? ABSENCE : 0;
         // The walk after an absence is about the return of that node, so it is short.
         time = absence > 0 ? Duration.ofSeconds(absence + Math.round(start) + SHORTEST_WALK) : time;
-        var times = new RandomWalk.Times(Math.min(pace, (time.toMillis() / 1000.0 - absence) / 4), start, failover, absence);
+        var times = new RandomWalk.Times(
+                Math.min(pace, (time.toMillis() / 1000.0 - absence) / 4), start, failover, absence);
         // The main package gets twice as many steps.
         Schedule schedule = new RandomWalk(
                         Stream.concat(Stream.of(chosen.getFirst()), chosen.stream())
@@ -213,7 +222,9 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
             List<String> usual, List<FaultPackage> allowed, boolean losesPower, SplittableRandom random) {
         List<FaultPackage> main = named(losesPower ? WITH_POWER_FAILURES : usual, allowed);
         // Beside other faults, an ambush cuts the power.
-        List<FaultPackage> others = named(usual, allowed).stream().filter(each -> !each.name().equals("ambush")).toList();
+        List<FaultPackage> others = named(usual, allowed).stream()
+                .filter(each -> !each.name().equals("ambush"))
+                .toList();
         if (main.isEmpty()) {
             return losesPower ? packages(usual, allowed, false, random) : main;
         }

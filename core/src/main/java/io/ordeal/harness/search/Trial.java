@@ -41,12 +41,28 @@ public record Trial(
 
     /** Returns the trial that runs a test as it is written. */
     public static Trial plain(long seed) {
-        return new Trial(seed, Optional.empty(), false, StoreTimes.UNKNOWN, Optional.empty(), List.of(), Optional.empty(), Schedule.NONE);
+        return new Trial(
+                seed,
+                Optional.empty(),
+                false,
+                StoreTimes.UNKNOWN,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Schedule.NONE);
     }
 
     /** Returns a trial that draws a few kinds of faults, its load and its pace. */
     public static Trial swarm(long seed, List<String> without) {
-        return new Trial(seed, Optional.of(seed), false, StoreTimes.UNKNOWN, Optional.empty(), without, Optional.empty(), Schedule.NONE);
+        return new Trial(
+                seed,
+                Optional.of(seed),
+                false,
+                StoreTimes.UNKNOWN,
+                Optional.empty(),
+                without,
+                Optional.empty(),
+                Schedule.NONE);
     }
 
     /** Returns a trial with the same load, and with these faults at fixed times. */

@@ -54,7 +54,9 @@ final class UntriedPoints {
         List<CrashPoint> least = known.points().stream()
                 .filter(CrashPoint::isPattern)
                 .sorted(Comparator.<CrashPoint>comparingLong(point -> waits.getOrDefault(attack + point.name(), 0L)
-                                + attacks.stream().mapToLong(each -> known.count(each, point)).sum())
+                                + attacks.stream()
+                                        .mapToLong(each -> known.count(each, point))
+                                        .sum())
                         .thenComparingInt(point -> Integer.reverse(point.name().hashCode())))
                 .limit(MOST_POINTS)
                 .toList();

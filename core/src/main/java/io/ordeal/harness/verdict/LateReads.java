@@ -35,7 +35,11 @@ final class LateReads {
                 CHECKER,
                 Verdict.UNKNOWN,
                 "the last read of %s lacks elements, but it may be late: %s"
-                        .formatted(sets.invalid().getFirst().key(), phases.interrupted() ? "the run was interrupted" : "no read of that set succeeded after the faults"));
+                        .formatted(
+                                sets.invalid().getFirst().key(),
+                                phases.interrupted()
+                                        ? "the run was interrupted"
+                                        : "no read of that set succeeded after the faults"));
     }
 
     private static boolean onlyLacks(OfKey set) {

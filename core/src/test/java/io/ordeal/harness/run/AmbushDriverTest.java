@@ -104,7 +104,10 @@ class AmbushDriverTest {
     void victimAnswersForEveryKeyBeforeTheNextStrike() {
         String course = course(run(plan(1, 30).keys(4).build().with(Schedule.parse("12s ambush after sync snap.tmp"))));
 
-        List<MatchResult> looks = Pattern.compile("start (n.)(.*?)(?=; kill)").matcher(course).results().toList();
+        List<MatchResult> looks = Pattern.compile("start (n.)(.*?)(?=; kill)")
+                .matcher(course)
+                .results()
+                .toList();
         assertThat(looks).hasSizeGreaterThan(3).allSatisfy(look -> {
             for (int key = 0; key < 4; key++) {
                 assertThat(look.group(2)).contains("read r%s %s".formatted(key, look.group(1)));

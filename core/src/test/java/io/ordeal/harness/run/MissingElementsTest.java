@@ -6,15 +6,15 @@ import io.ordeal.harness.client.Client;
 import io.ordeal.harness.client.Result;
 import io.ordeal.harness.events.ClusterEvents;
 import io.ordeal.harness.generate.Op;
+import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.verdict.Finding;
 import io.ordeal.harness.verdict.RunAnalysis;
 import io.ordeal.harness.verdict.WhiteBoxFindings;
-import io.ordeal.histories.check.Limits;
-import io.ordeal.histories.op.History;
-import io.ordeal.harness.plan.TestPlan;
 import io.ordeal.harness.workload.KeyedValue;
 import io.ordeal.harness.workload.SetWorkload;
+import io.ordeal.histories.check.Limits;
 import io.ordeal.histories.op.Event;
+import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.schedule.Schedule;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
@@ -84,7 +84,9 @@ class MissingElementsTest {
 
     /** Returns when the faults were given up. */
     private static Optional<Event> stop(TestPlan plan, Visibility rule) {
-        return run(plan, rule).stream().filter(event -> event.f().equals(TestRun.STOP)).findFirst();
+        return run(plan, rule).stream()
+                .filter(event -> event.f().equals(TestRun.STOP))
+                .findFirst();
     }
 
     private static List<Event> run(TestPlan plan, Visibility rule) {
@@ -107,8 +109,13 @@ class MissingElementsTest {
         List<Event> events = run(plan, LOSES_AT_FIVE);
         var inside = new WhiteBoxFindings(List.of(), ClusterEvents.NONE);
 
-        assertThat(events).filteredOn(event -> event.f().equals(TestRun.WAIT)).singleElement().asString().contains("more for the missing elements of sets");
-        assertThat(RunAnalysis.analyze(plan, new SetWorkload(false), History.of(events), inside, Limits.standard()).findings())
+        assertThat(events)
+                .filteredOn(event -> event.f().equals(TestRun.WAIT))
+                .singleElement()
+                .asString()
+                .contains("more for the missing elements of sets");
+        assertThat(RunAnalysis.analyze(plan, new SetWorkload(false), History.of(events), inside, Limits.standard())
+                        .findings())
                 .map(Finding::summary)
                 .anyMatch(summary -> summary.matches("every client was served within \\d+ ms of healing"));
     }
@@ -125,7 +132,8 @@ class MissingElementsTest {
 
     @Test
     void faultsGoOnIfTheyAreRequiredOrWithoutFailFast() {
-        assertThat(stop(plan().optionalFaults(List.of()).build(), LOSES_AT_FIVE)).isEmpty();
+        assertThat(stop(plan().optionalFaults(List.of()).build(), LOSES_AT_FIVE))
+                .isEmpty();
         assertThat(stop(plan().failFast(false).build(), LOSES_AT_FIVE)).isEmpty();
     }
 

@@ -149,13 +149,21 @@ class CauseSearchTest {
         LongStream.range(0, 20).forEach(each -> store.points.put("rename " + (char) ('a' + each), Map.of()));
         store.search(1, 3, true);
 
-        List<Trial> aimed = store.trials.stream().filter(trial -> trial.aim().isPresent()).toList();
-        assertThat(aimed).allMatch(trial -> Trial.parse(trial.seed(), trial.text()).equals(trial));
+        List<Trial> aimed =
+                store.trials.stream().filter(trial -> trial.aim().isPresent()).toList();
+        assertThat(aimed)
+                .allMatch(trial -> Trial.parse(trial.seed(), trial.text()).equals(trial));
         for (String attack : List.of("ambush error ", "ambush crash-point ")) {
             assertThat(aimed.stream()
-                            .map(trial -> plan(trial, Set.of()).schedule().faults().getFirst().fault().text())
+                            .map(trial -> plan(trial, Set.of())
+                                    .schedule()
+                                    .faults()
+                                    .getFirst()
+                                    .fault()
+                                    .text())
                             .filter(text -> text.startsWith(attack))
-                            .flatMap(text -> Stream.of(text.substring(attack.length()).split(" or ", -1)))
+                            .flatMap(text ->
+                                    Stream.of(text.substring(attack.length()).split(" or ", -1)))
                             .distinct())
                     .hasSize(20)
                     .doesNotContain("sync log");
@@ -311,7 +319,10 @@ class CauseSearchTest {
                 .filteredOn(steps -> steps.size() > 2
                         && steps.get(1).at().minus(steps.get(0).at()).toMillis() > 7900
                         && steps.get(2).fault() instanceof Fault.Kill
-                        && steps.get(2).fault().namedNodes().equals(steps.get(0).fault().namedNodes()))
+                        && steps.get(2)
+                                .fault()
+                                .namedNodes()
+                                .equals(steps.get(0).fault().namedNodes()))
                 .hasSizeGreaterThan(5);
     }
 

@@ -78,7 +78,8 @@ class StoreTimesTest {
 
     @Test
     void failoverLastsUntilTheNextWriteWithoutTheLeader() {
-        StoreTimes times = measure((node, second) -> (node.equals("n1") && second >= 1 && second < 4) || (second >= 6 && second < 8));
+        StoreTimes times = measure(
+                (node, second) -> (node.equals("n1") && second >= 1 && second < 4) || (second >= 6 && second < 8));
 
         assertThat(times.leader()).isEqualTo("n2");
         assertThat(times.failoverMillis()).isBetween(2000L, 2200L);

@@ -65,7 +65,11 @@ class LateReadsTest {
 
     @Test
     void lateReadIsNoLossIfTheRecoveryIsInterrupted() {
-        assertThat(added(1).phase(TestRun.RECOVERY).read().phase(TestRun.INTERRUPTED).verdict(false)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(added(1).phase(TestRun.RECOVERY)
+                        .read()
+                        .phase(TestRun.INTERRUPTED)
+                        .verdict(false))
+                .isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test

@@ -342,7 +342,8 @@ class ServiceTest {
         for (int client = 0; client < 3; client++) {
             history.refusedWith("File corrupted\n\tat Page.read(Page.java:590)", client, 5, 80);
         }
-        assertThat(ServiceHistory.finding(history.judged(ServiceHistory.plan(41)), "recovery").summary())
+        assertThat(ServiceHistory.finding(history.judged(ServiceHistory.plan(41)), "recovery")
+                        .summary())
                 .contains("(File corrupted)");
     }
 }

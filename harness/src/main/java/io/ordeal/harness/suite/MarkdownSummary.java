@@ -128,7 +128,7 @@ record MarkdownSummary(SuiteSummary summary, StringBuilder text) {
                             coverage.cell(Attack.BEFORE, point),
                             coverage.cell(Attack.AFTER, point),
                             coverage.cell(Attack.FAIL, point),
-coverage.cell(Attack.ERROR, point)));
+                            coverage.cell(Attack.ERROR, point)));
         }
     }
 

@@ -95,8 +95,9 @@ class CrashPointsControl {
                 .map(point -> point.withoutCode().replace("NONE-set-eventual-N-N", "SET"))
                 .contains("create SET", "create SET/log", "sync .", "sync SET", "sync SET/checkpoint", "sync SET/log")
                 .filteredOn(name -> name.contains("SET/"))
-                .allMatch(name -> name.matches("(create|sync|truncate|write) SET/(log|log.tmp|checkpoint|checkpoint-N.tmp)"
-                        + "|rename SET/(log|checkpoint)"));
+                .allMatch(name ->
+                        name.matches("(create|sync|truncate|write) SET/(log|log.tmp|checkpoint|checkpoint-N.tmp)"
+                                + "|rename SET/(log|checkpoint)"));
     }
 
     /** Requires that a precise ambush finds a flaw, and that the explanation names the strike. */

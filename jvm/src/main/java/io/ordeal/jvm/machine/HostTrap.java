@@ -104,7 +104,8 @@ public final class HostTrap {
             named.clear();
         }
         String code = ProgramFrames.callingCode();
-        CrashPoint exact = named.computeIfAbsent(call.name() + code + " " + path, _ -> CrashPoint.of(call, path).by(code));
+        CrashPoint exact = named.computeIfAbsent(
+                call.name() + code + " " + path, _ -> CrashPoint.of(call, path).by(code));
         Set<CrashPoint> known = paths.computeIfAbsent(call.name() + code, _ -> new TreeSet<>());
         if (known.size() < MOST_PATHS || (!known.contains(exact) && isAskedFor(exact))) {
             known.add(exact);
@@ -116,7 +117,8 @@ public final class HostTrap {
     private boolean isAskedFor(CrashPoint exact) {
         return rules.stream()
                 .map(rule -> rule.wanted.point().name())
-                .anyMatch(pattern -> exact.matches(pattern) && !exact.withAnyPath().matches(pattern));
+                .anyMatch(pattern ->
+                        exact.matches(pattern) && !exact.withAnyPath().matches(pattern));
     }
 
     /** Counts a call under a point, and returns the strike that it gets. Rules look at its exact point. */

@@ -56,7 +56,9 @@ final class ProgramFrames {
                 entries.addFirst(frame);
             }
         }
-        return String.join("/", entries.stream().map(frame -> type(frame) + "." + method(frame)).toList());
+        return String.join(
+                "/",
+                entries.stream().map(frame -> type(frame) + "." + method(frame)).toList());
     }
 
     /** Returns the simple name of a class. An anonymous one counts as the class around it. */

@@ -35,7 +35,9 @@ final class Traffic {
 
     Optional<String> busiest(Collection<String> hosts, long now) {
         advance(now);
-        List<String> order = hosts.stream().sorted(Comparator.comparingLong(this::sent).reversed()).toList();
+        List<String> order = hosts.stream()
+                .sorted(Comparator.comparingLong(this::sent).reversed())
+                .toList();
         return order.size() > 1 && sent(order.get(0)) > LEAD * sent(order.get(1))
                 ? Optional.of(order.getFirst())
                 : Optional.empty();

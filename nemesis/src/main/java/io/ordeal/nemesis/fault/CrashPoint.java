@@ -53,7 +53,9 @@ public record CrashPoint(String name) implements Comparable<CrashPoint> {
     /** Returns this point with the code that makes its call. */
     public CrashPoint by(String code) {
         String plain = SPECIAL.matcher(code).replaceAll("_");
-        return code.isEmpty() ? this : new CrashPoint(name + BY + plain.substring(0, Math.min(plain.length(), LONGEST_CODE)));
+        return code.isEmpty()
+                ? this
+                : new CrashPoint(name + BY + plain.substring(0, Math.min(plain.length(), LONGEST_CODE)));
     }
 
     /** Returns its call and its path. */
@@ -64,7 +66,8 @@ public record CrashPoint(String name) implements Comparable<CrashPoint> {
 
     /** Returns the point that stands for this call of this code with all further paths. */
     public CrashPoint withAnyPath() {
-        return new CrashPoint(name.substring(0, name.indexOf(' ')) + " *" + name.substring(withoutCode().length()));
+        return new CrashPoint(name.substring(0, name.indexOf(' ')) + " *"
+                + name.substring(withoutCode().length()));
     }
 
     /** Returns whether a schedule can have its name as a pattern. */

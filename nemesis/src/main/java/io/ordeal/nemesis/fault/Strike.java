@@ -28,7 +28,9 @@ public record Strike(Attack attack, CrashPoint point) implements Comparable<Stri
 
     /** Returns it at the point under which its call is counted. A strike names its exact path, even if that has no point of its own. */
     public Strike among(Set<CrashPoint> points) {
-        return points.contains(point) || !points.contains(point.withAnyPath()) ? this : new Strike(attack, point.withAnyPath());
+        return points.contains(point) || !points.contains(point.withAnyPath())
+                ? this
+                : new Strike(attack, point.withAnyPath());
     }
 
     /** Returns whether it may drop data in the middle of a file, as a failed sync does on Linux. */

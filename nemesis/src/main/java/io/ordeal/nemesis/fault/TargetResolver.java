@@ -94,7 +94,8 @@ final class TargetResolver {
     static Selection leader(ClusterView view, Collection<NodeName> candidates, RandomGenerator random) {
         Optional<NodeName> leader =
                 view.leaders().stream().filter(candidates::contains).findFirst();
-        Optional<NodeName> busiest = view.busiest().filter(node -> view.leaders().isEmpty() && candidates.contains(node));
+        Optional<NodeName> busiest =
+                view.busiest().filter(node -> view.leaders().isEmpty() && candidates.contains(node));
         if (busiest.isPresent()) {
             return new Selection(
                     first(1, List.of(busiest.get())).nodes(), Optional.of("no leader known, the busiest node instead"));
@@ -110,8 +111,11 @@ final class TargetResolver {
     }
 
     static Selection follower(ClusterView view, List<NodeName> shuffled) {
-        List<NodeName> leading = view.leaders().isEmpty() && shuffled.size() > 1 ? view.busiest().stream().toList() : view.leaders();
-        var chosen = first(1, shuffled.stream().filter(node -> !leading.contains(node)).toList());
+        List<NodeName> leading = view.leaders().isEmpty() && shuffled.size() > 1
+                ? view.busiest().stream().toList()
+                : view.leaders();
+        var chosen = first(
+                1, shuffled.stream().filter(node -> !leading.contains(node)).toList());
         return view.leaders().isEmpty()
                 ? new Selection(chosen.nodes(), Optional.of("no leader known, a node at random instead"))
                 : chosen;

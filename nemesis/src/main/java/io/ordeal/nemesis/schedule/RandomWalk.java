@@ -170,7 +170,9 @@ public final class RandomWalk {
                     ? new Fault.Partition(PartitionShape.ISOLATE_LEADER)
                     : isolation(last, nodes);
         }
-        return ResolvedFault.retargeted(drawn, ignored -> Stream.of(node)).findFirst().orElse(drawn);
+        return ResolvedFault.retargeted(drawn, ignored -> Stream.of(node))
+                .findFirst()
+                .orElse(drawn);
     }
 
     /** Returns the time until the next step. A fault of a disk needs some writes, so it is never that short. */

@@ -64,7 +64,10 @@ class TargetsTest {
         ResolvedFault resolved = kill(Target.Selector.LEADER, healthy(5).withBusiest(busiest), 1);
         assertThat(resolved.fault().text()).isEqualTo("kill n4");
         assertThat(resolved.remark()).contains("no leader known, the busiest node instead");
-        IntStream.range(0, 50).forEach(seed -> assertThat(killed(Target.Selector.FOLLOWER, healthy(5).withBusiest(busiest), seed)).isNotEqualTo(names("n4")));
+        IntStream.range(0, 50)
+                .forEach(seed -> assertThat(
+                                killed(Target.Selector.FOLLOWER, healthy(5).withBusiest(busiest), seed))
+                        .isNotEqualTo(names("n4")));
         assertThat(killed(Target.Selector.LEADER, healthy(5, "n2").withBusiest(busiest), 1))
                 .isEqualTo(names("n2"));
     }
