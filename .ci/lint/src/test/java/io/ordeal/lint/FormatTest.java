@@ -39,7 +39,7 @@ class FormatTest {
                 .isEmpty();
     }
 
-    /** Adds the Java files in folders named {@code src}. Build output and stored runs lie beside a {@code pom.xml}. */
+    /** Adds the Java files in folders named {@code src}, and those of the searches. Build output and stored runs lie beside a {@code pom.xml}. */
     private static void addSources(Path path, Set<Path> files) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             if (path.getFileName().toString().matches("target|store|\\.git")
@@ -51,7 +51,7 @@ class FormatTest {
                     addSources(child, files);
                 }
             }
-        } else if (path.toString().matches(".*/src/.*\\.java")) {
+        } else if (path.toString().matches(".*/(src|examples/searches)/.*\\.java")) {
             files.add(path);
         }
     }

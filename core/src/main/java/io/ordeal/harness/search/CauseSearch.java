@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /**
  * Tries one seed after the other, and groups the failures by cause. The first seed runs the test as it is written, and the second one
  * surveys a cluster. Each later one draws its faults around the times that the first seeds have shown, and mostly avoids what the
- * known causes need.
+ * frequent causes need.
  *
  * <p>The trials do not depend on the number of workers. Failures are diagnosed in the order of their seeds, and a seed knows only the
  * causes of the seeds that are a fixed distance before it.
@@ -90,7 +90,7 @@ public final class CauseSearch implements Search<Trial, TrialResult> {
             return Optional.empty();
         }
         long number = begun++;
-        Trial drawn = trial(first, number, result.causesBefore(known));
+        Trial drawn = trial(first, number, goesOn ? result.frequentBefore(known) : result.causesBefore(known));
         StoreTimes times = result.timesBefore(known);
         return Optional.of(new Trial(
                 drawn.seed(),

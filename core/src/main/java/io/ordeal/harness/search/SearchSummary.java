@@ -25,6 +25,9 @@ public final class SearchSummary {
     /** Only the first seeds measure the store. The longest time counts, and later ones would let it grow. */
     private static final int MEASURED_SEEDS = 4;
 
+    /** A violation is frequent if one seed in this many has it. */
+    private static final int FREQUENT = 10;
+
     /** The best example of a cause has the fewest kinds of faults, then the fewest faults, and is the shortest. */
     private static final Comparator<Failure> SMALLER = Comparator.<Failure>comparingInt(
                     failure -> failure.symptom().faults().size())
@@ -59,6 +62,10 @@ public final class SearchSummary {
     private final CauseSearch.Listener listener;
     private final List<Found> found = new ArrayList<>();
     private final List<Learned> learned = new ArrayList<>();
+
+    /** The numbers of the seeds with each violation. */
+    private final TreeMap<String, SortedSet<Long>> violations = new TreeMap<>();
+
     private final TreeMap<String, Long> held = new TreeMap<>();
     private final List<StoreTimes> times = new ArrayList<>();
     private final Caveats caveats = new Caveats();
@@ -87,6 +94,16 @@ public final class SearchSummary {
             causes.add(each.cause());
         });
         return causes;
+    }
+
+    /** Returns those of the {@link #causesBefore} whose violation has shown so often that they can hide others. */
+    List<Cause> frequentBefore(long number) {
+        return causesBefore(number).stream()
+                .filter(cause -> {
+                    long count = violations.getOrDefault(cause.violation(), new TreeSet<>()).headSet(number).size();
+                    return count > 0 && count * FREQUENT >= number;
+                })
+                .toList();
     }
 
     void countProbe() {
@@ -121,6 +138,7 @@ public final class SearchSummary {
     boolean add(long number, Diagnosis diagnosis) throws IOException {
         Failure failure = diagnosis.smallest();
         Cause own = failure.symptom().cause();
+        violations.computeIfAbsent(own.violation(), ignored -> new TreeSet<>()).add(number);
         Optional<Cause> earlier = diagnosis.earlierCause().or(() -> wider(own));
         boolean isDeclared = earlier.filter(declared::contains).isPresent();
         Cause cause =

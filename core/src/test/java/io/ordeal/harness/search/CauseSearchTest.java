@@ -171,6 +171,14 @@ class CauseSearchTest {
     }
 
     @Test
+    void declaredCauseThatDoesNotShowIsNotAvoided() throws IOException {
+        var store = new Store(1);
+        store.search(1, 2, true, UNREPLICATED);
+
+        assertThat(store.trials).hasSize(40).allMatch(trial -> trial.without().isEmpty());
+    }
+
+    @Test
     void threeBugsGiveThreeCausesAndOneRunOfEachIsKept() throws IOException {
         for (long first = 0; first < 5L * Integer.getInteger("ordeal.scale", 1); first++) {
             var store = new Store(1, UNSYNCED, UNREPLICATED, STALE);
