@@ -98,12 +98,15 @@ public final class BookKeeperNode {
             return cached.elements();
         }
         var elements = new ArrayList<String>();
-        try (LedgerHandle ledger = books.openLedger(id, CRC32, new byte[0])) {
+        LedgerHandle ledger = books.openLedger(id, CRC32, new byte[0]);
+        try {
             if (ledger.getLastAddConfirmed() >= 0) {
                 for (LedgerEntry entry : Collections.list(ledger.readEntries(0, ledger.getLastAddConfirmed()))) {
                     elements.add(new String(entry.getEntry(), UTF_8));
                 }
             }
+        } finally {
+            ledger.close();
         }
         cache.put(id, new Contents(elements, System.nanoTime()));
         return elements;

@@ -89,9 +89,9 @@ public final class BookkeeperTruncatedLedger {
         pending.await();
         int empty = 0;
         for (long id : ledgers) {
-            try (LedgerHandle ledger = client.openLedger(id, CRC32, PASSWORD)) {
-                empty += ledger.getLastAddConfirmed() < 0 ? 1 : 0;
-            }
+            LedgerHandle ledger = client.openLedger(id, CRC32, PASSWORD);
+            empty += ledger.getLastAddConfirmed() < 0 ? 1 : 0;
+            ledger.close();
         }
         System.out.println("After their recovery, " + empty + " ledgers are closed and empty.");
     }

@@ -9,6 +9,7 @@ import io.ordeal.harness.run.PressureSample;
 import io.ordeal.histories.op.History;
 import io.ordeal.nemesis.cluster.NodeMonitor.CpuSample;
 import io.ordeal.nemesis.cluster.NodeMonitor.CpuTime;
+import io.ordeal.nemesis.fault.DiskFault;
 import io.ordeal.nemesis.fault.Fault;
 import io.ordeal.nemesis.topology.NodeName;
 import java.time.Duration;
@@ -26,6 +27,9 @@ final class Overload {
 
     /** The same if nodes were starved for this part of the outage. */
     private static final int STARVED_PART = 3;
+
+    /** A node may still serve for this long while it shuts down. */
+    private static final long SHUTDOWN = Duration.ofSeconds(2).toNanos();
 
     private static final Pattern CLOCK = Pattern.compile("(?i)\\bclocks?\\s");
 
@@ -50,6 +54,7 @@ final class Overload {
         Optional<String> excuse = killedFromOutside(until)
                 .or(() -> heldDown(until))
                 .or(() -> endedOverClocks(until))
+                .or(() -> endedOverDisks(until))
                 .or(() -> starvation(from, until).filter(ignored -> ended.isEmpty()))
                 .or(() -> lateness(lag, until - from))
                 .or(() -> ShortTimeout.between(plan, history, from, until).filter(ignored -> ended.isEmpty()));
@@ -93,6 +98,26 @@ final class Overload {
                         ended.getFirst().node()
                                 + " ended by itself with an error about clocks, and Ordeal did not start it again after it had reset them")
                 : Optional.empty();
+    }
+
+    /** A repair starts the nodes that have exited. A node with a slow shutdown misses that. */
+    private Optional<String> endedOverDisks(long until) {
+        boolean blameDisks = !ended.isEmpty()
+                && ended.stream()
+                        .allMatch(node -> node.restart() == EndedNode.Restart.RUNS && hasStoppedAtDiskErrors(node.node()));
+        return blameDisks && until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE)
+                ? Optional.of(ended.getFirst().node() + " ended by itself after errors of its disk, too late for the start that comes with their repair")
+                : Optional.empty();
+    }
+
+    private boolean hasStoppedAtDiskErrors(NodeName node) {
+        return FaultWindow.in(history.events()).stream()
+                .filter(fault -> fault.injection().fault() instanceof Fault.FailDisks failure
+                        && (failure.disk() instanceof DiskFault.Errors || failure.disk() instanceof DiskFault.Full)
+                        && fault.injection().nodes().contains(node)
+                        && fault.tookEffect())
+                .flatMap(fault -> fault.until().stream())
+                .anyMatch(repair -> !NodeService.of(plan, history, node).hasServedAfter(repair + SHUTDOWN));
     }
 
     private boolean hadWrongClock() {
