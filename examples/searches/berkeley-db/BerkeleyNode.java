@@ -113,7 +113,9 @@ public final class BerkeleyNode {
         data.put(txn, entry(key), entry(writes ? arguments.getLast() : old));
         return switch (operation) {
             case "read" -> old;
-            case "add" -> data.put(txn, entry(key + "/" + arguments.getLast()), entry("x".repeat(2000))).toString();
+            case "add" ->
+                data.put(txn, entry(key + "/" + arguments.getLast()), entry("x".repeat(2000)))
+                        .toString();
             case "list" -> list(data, txn, key + "/");
             default -> writes ? "" : null;
         };

@@ -44,7 +44,10 @@ public final class BookKeeperNode {
     /** @param arguments the name of the node; for a bookie, also its configuration file */
     public static void main(String[] arguments) throws Exception {
         HttpFront.exitOnFailure();
-        ZooKeeper names = ZooKeeperClient.newBuilder().connectString("zookeeper:2181").sessionTimeoutMs(10_000).build();
+        ZooKeeper names = ZooKeeperClient.newBuilder()
+                .connectString("zookeeper:2181")
+                .sessionTimeoutMs(10_000)
+                .build();
         while (names.exists("/ledgers/INSTANCEID", false) == null) {
             if (arguments[0].equals("bookie-1")) {
                 BookKeeperAdmin.initNewCluster(new ServerConfiguration().setMetadataServiceUri(METADATA));
@@ -61,7 +64,8 @@ public final class BookKeeperNode {
 
     private String perform(String operation, List<String> arguments) throws Exception {
         return switch (operation) {
-            case "add" -> Long.toString(add(arguments.getFirst(), arguments.getLast().getBytes(UTF_8)));
+            case "add" ->
+                Long.toString(add(arguments.getFirst(), arguments.getLast().getBytes(UTF_8)));
             case "list" -> list(arguments.getFirst());
             default -> "";
         };

@@ -57,7 +57,8 @@ public final class LuceneServer {
     }
 
     private String commit(Term replaced, String field, String name, String value) throws IOException {
-        writer.updateDocument(replaced, List.of(new StringField(field, name, Field.Store.NO), new StoredField("value", value)));
+        writer.updateDocument(
+                replaced, List.of(new StringField(field, name, Field.Store.NO), new StoredField("value", value)));
         writer.commit();
         return "";
     }

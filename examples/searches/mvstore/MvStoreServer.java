@@ -46,7 +46,8 @@ public final class MvStoreServer {
                     yield put(keys, key, arguments.get(2));
                 }
                 case "add" -> put(store.openMap("set-" + key), arguments.get(1), "");
-                default -> String.join(",", store.<String, String>openMap("set-" + key).keySet());
+                default ->
+                    String.join(",", store.<String, String>openMap("set-" + key).keySet());
             };
         } catch (MVStoreException e) {
             System.err.println(e);

@@ -48,7 +48,11 @@ public final class Neo4jServer {
     private static void createIndexes(GraphDatabaseService database) {
         try (Transaction transaction = database.beginTx()) {
             if (!transaction.schema().getConstraints(KEY).iterator().hasNext()) {
-                transaction.schema().constraintFor(KEY).assertPropertyIsUnique("name").create();
+                transaction
+                        .schema()
+                        .constraintFor(KEY)
+                        .assertPropertyIsUnique("name")
+                        .create();
                 transaction.schema().indexFor(ELEMENT).on("set").create();
             }
             transaction.commit();
@@ -58,7 +62,8 @@ public final class Neo4jServer {
         }
     }
 
-    private static String perform(Transaction transaction, String operation, List<String> values) throws HttpFront.Refusal {
+    private static String perform(Transaction transaction, String operation, List<String> values)
+            throws HttpFront.Refusal {
         String name = values.getFirst();
         if (operation.equals("add")) {
             Node element = transaction.createNode(ELEMENT);

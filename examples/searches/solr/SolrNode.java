@@ -70,7 +70,8 @@ public final class SolrNode {
             case "configure" -> cores.getZkController().getZkClient().upConfig(home.resolve("conf"), "data");
             case "add" -> {
                 String id = String.join("-", arguments);
-                client.add("data", new SolrInputDocument("id", id, "set", arguments.get(0), "number", arguments.get(1)));
+                client.add(
+                        "data", new SolrInputDocument("id", id, "set", arguments.get(0), "number", arguments.get(1)));
             }
             case "read" -> {
                 SolrQuery query = new SolrQuery("{!term f=set}" + arguments.get(0));

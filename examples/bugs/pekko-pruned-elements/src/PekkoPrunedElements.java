@@ -17,6 +17,8 @@ public final class PekkoPrunedElements {
 
     private static final Key<ORSet<String>> KEY = ORSetKey.create("set");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @SuppressWarnings("InlineFormatString") // The settings are too long for their method.
     private static final String SETTINGS = """
             pekko.loglevel = ERROR
             pekko.actor.provider = cluster

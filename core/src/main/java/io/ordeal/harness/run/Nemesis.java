@@ -59,6 +59,7 @@ final class Nemesis {
     private final MembershipProgress membership = new MembershipProgress();
     private final ClockFacts clocks = new ClockFacts();
     private final SchedulingLag lag;
+    private final KeyReads reads;
     private final Ambushes ambushes;
     private final DamagedMinority damaged;
     private final Supervisor supervisor;
@@ -83,9 +84,10 @@ final class Nemesis {
         this.cluster = cluster;
         this.recorder = recorder;
         this.lag = lag;
+        this.reads = reads;
         this.damaged = RemembersDamage.of(cluster);
         this.random = random;
-        this.ambushes = new Ambushes(cluster, new AmbushFaults(reads), plan.seed());
+        this.ambushes = new Ambushes(cluster, new AmbushFaults(), plan.seed());
         this.supervisor = new Supervisor(cluster, plan.roles(), recorder);
     }
 
@@ -420,12 +422,6 @@ final class Nemesis {
 
     /** The kills and starts of an ambush wait for no other fault, and do not count as faults of the package {@code kill}. */
     private final class AmbushFaults implements AmbushDriver.Faults {
-
-        private final KeyReads reads;
-
-        AmbushFaults(KeyReads reads) {
-            this.reads = reads;
-        }
 
         @Override
         public BooleanSupplier read(NodeName node) {

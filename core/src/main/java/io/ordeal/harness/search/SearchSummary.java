@@ -100,7 +100,10 @@ public final class SearchSummary {
     List<Cause> frequentBefore(long number) {
         return causesBefore(number).stream()
                 .filter(cause -> {
-                    long count = violations.getOrDefault(cause.violation(), new TreeSet<>()).headSet(number).size();
+                    long count = violations
+                            .getOrDefault(cause.violation(), new TreeSet<>())
+                            .headSet(number)
+                            .size();
                     return count > 0 && count * FREQUENT >= number;
                 })
                 .toList();

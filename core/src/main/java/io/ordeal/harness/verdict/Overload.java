@@ -104,9 +104,12 @@ final class Overload {
     private Optional<String> endedOverDisks(long until) {
         boolean blameDisks = !ended.isEmpty()
                 && ended.stream()
-                        .allMatch(node -> node.restart() == EndedNode.Restart.RUNS && hasStoppedAtDiskErrors(node.node()));
+                        .allMatch(node ->
+                                node.restart() == EndedNode.Restart.RUNS && hasStoppedAtDiskErrors(node.node()));
         return blameDisks && until >= RunPhases.of(history).healed().orElse(Long.MAX_VALUE)
-                ? Optional.of(ended.getFirst().node() + " ended by itself after errors of its disk, too late for the start that comes with their repair")
+                ? Optional.of(
+                        ended.getFirst().node()
+                                + " ended by itself after errors of its disk, too late for the start that comes with their repair")
                 : Optional.empty();
     }
 

@@ -92,14 +92,18 @@ class OverloadTest {
 
     @Test
     void outageIsUnknownIfNodeHasExitedJustAfterItsDiskWasRepaired() {
-        assertThat(afterDiskErrors(5, EndedNode.Restart.RUNS).summary()).contains("n2 ended by itself after errors of its disk");
+        assertThat(afterDiskErrors(5, EndedNode.Restart.RUNS).summary())
+                .contains("n2 ended by itself after errors of its disk");
         assertThat(List.of(afterDiskErrors(20, EndedNode.Restart.RUNS), afterDiskErrors(5, EndedNode.Restart.ENDED)))
                 .extracting(Finding::verdict)
                 .containsOnly(Verdict.INVALID);
     }
 
     private static Finding afterDiskErrors(int servedUntil, EndedNode.Restart restart) {
-        var history = new ServiceHistory().allServed(0, servedUntil).allRefused(servedUntil, 80).healed(41);
+        var history = new ServiceHistory()
+                .allServed(0, servedUntil)
+                .allRefused(servedUntil, 80)
+                .healed(41);
         history.nemesis("disk n2 errors", "n2", 4, 4, "").nemesis("repair-disks", "n2", 5, 5, "");
         history.note(81, "ended", new EndedNode(new NodeName("n2"), 1, restart, List.of("FATAL")).value());
         return ServiceHistory.finding(history.judged(ServiceHistory.plan(41)), "recovery");

@@ -50,7 +50,12 @@ class ManualTest {
     private static List<String> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             List<String> pages = Stream.concat(
-                            Stream.of("README.md", "CONTRIBUTING.md", "examples/README.md", "examples/bugs/README.md"),
+                            Stream.of(
+                                    "README.md",
+                                    "CONTRIBUTING.md",
+                                    "examples/README.md",
+                                    "examples/bugs/README.md",
+                                    "examples/searches/README.md"),
                             docs.map(file -> ROOT.relativize(file).toString()).sorted())
                     .filter(page -> page.endsWith(".md"))
                     .toList();

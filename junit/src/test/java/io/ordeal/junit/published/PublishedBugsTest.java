@@ -33,8 +33,9 @@ class PublishedBugsTest {
         }
         assertThat(all).containsAll(folders);
         for (Path folder : all) {
-            // A bug that does not count has a row beside the folders.
-            boolean counts = folders.contains(folder);
+            // A bug from a search has no class. A bug that does not count has a row beside the folders.
+            boolean counts = folders.contains(folder)
+                    || Files.readString(Path.of("../docs/new-bugs.md")).contains("[`" + folder.getFileName() + "`]");
             assertThat(counts ? Path.of("../docs/new-bugs.md") : folder.resolveSibling("README.md"))
                     .content()
                     .contains("(" + (counts ? "../" + PublishedBugs.FOLDERS : "") + folder.getFileName() + ")");
