@@ -27,6 +27,7 @@ set:
   add: POST /add/$key/$value
   read: GET /elements/$key
 known:
-  # Both are the new bug examples/bugs/neo4j-failed-rotation: the new log file has no header, or does not exist.
-  - "linearizable: stale read; needs disk, kill; at failed write data/transactions/N/neostore.transaction.db.N"
+  # All are the new bug examples/bugs/neo4j-failed-rotation: the new log file has no header, or does not exist.
+  - "linearizable: stale read; needs disk; at failed write data/transactions/N/neostore.transaction.db.N"
+  - "linearizable: stale read; needs disk; at failed sync data/transactions/N/neostore.transaction.db.N"
   - "restart; needs disk, kill; at DatabaseShutdownException: This database is shutdown."

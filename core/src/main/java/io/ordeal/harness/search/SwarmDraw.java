@@ -54,6 +54,8 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
     /** What {@code ambush} means in a trial without power failures. */
     private static final Fault ERRORS = Fault.parse("ambush error");
 
+    private static final Duration SIMULATED_RUN = Duration.ofSeconds(20);
+
     private static final int MOST_PACKAGES = 3;
 
     /** A lower rate has at least this many operations in a run. */
@@ -77,7 +79,7 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
     TestPlan plan(TestPlan plain, List<FaultPackage> packages) {
         SplittableRandom random = new SplittableRandom(number).split();
         SplittableRandom load = random.split();
-        TestPlan faulty = withFaults(plain, FaultDraw.possible(plain.nodes(), packages), random);
+        TestPlan faulty = withFaults(shortened(plain), FaultDraw.possible(plain.nodes(), packages), random);
         double lowest = FEWEST_OPERATIONS * 1000 / faulty.timeLimit().toMillis();
         double share = trial.isSurvey() ? 0 : pick(load, 0.2, 0.2, 0.5, 1);
         double rate = Math.min(plain.rate(), Math.ceil(Math.max(lowest, plain.rate() * share)));
@@ -88,6 +90,17 @@ record SwarmDraw(Trial trial, long number, Predicate<String> isSet) {
                 .rate(isSet.test("rate") ? plain.rate() : rate)
                 .concurrency(isSet.test("concurrency") ? plain.concurrency() : clients)
                 .build();
+    }
+
+    /** A simulated cluster starts quickly, so many short runs try more than a few long ones. The first seeds keep their length. */
+    private TestPlan shortened(TestPlan plain) {
+        boolean isLong = plain.cluster() == TestPlan.ClusterKind.SIM
+                && plain.timeLimit().compareTo(SIMULATED_RUN) > 0
+                && plain.failover().isZero()
+                && !isSet.test("time-limit")
+                && !isSet.test("faults")
+                && !trial.times().equals(StoreTimes.UNKNOWN);
+        return isLong ? plain.toBuilder().timeLimit(SIMULATED_RUN).build() : plain;
     }
 
     private TestPlan withFaults(TestPlan plain, List<FaultPackage> packages, SplittableRandom random) {

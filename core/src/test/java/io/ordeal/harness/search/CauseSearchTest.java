@@ -335,6 +335,29 @@ class CauseSearchTest {
     }
 
     @Test
+    void laterSimulatedRunsAreShortUnlessTheirTimeIsSet() {
+        TestPlan plain = TestPlan.builder()
+                .system("store.yaml", "port: 80")
+                .cluster(TestPlan.ClusterKind.SIM)
+                .faults(PACKAGES)
+                .build();
+        List<Trial> trials = LongStream.range(0, 20)
+                .mapToObj(number -> Trial.parse(1, "swarm " + number + "; start 1s"))
+                .toList();
+
+        assertThat(trials)
+                .map(trial ->
+                        trial.drawn(plain, PACKAGES, _ -> false).timeLimit().toSeconds())
+                .contains(20L)
+                .doesNotContain(60L);
+        assertThat(trials)
+                .map(trial -> trial.drawn(plain, PACKAGES, "time-limit"::equals)
+                        .timeLimit()
+                        .toSeconds())
+                .containsOnly(60L);
+    }
+
+    @Test
     void walksAimAtTheLeaderAndAtNamedNodes() {
         assertThat(plans(""))
                 .map(plan -> Trial.text(plan.schedule()))
