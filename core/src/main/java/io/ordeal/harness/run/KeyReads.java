@@ -32,7 +32,7 @@ final class KeyReads {
     private final TestPlan plan;
     private final Interpreter interpreter;
     private final Recorder recorder;
-    private final MissingElements missing;
+    private final LossWatch missing;
 
     /** The reads of other workloads may belong to a sequence of one client. */
     private final List<Workload> dataTypes;
@@ -46,7 +46,7 @@ final class KeyReads {
     private LongPredicate isReader = process -> false;
     private long nextTry;
 
-    KeyReads(TestPlan plan, Workload workload, Interpreter interpreter, Recorder recorder, MissingElements missing) {
+    KeyReads(TestPlan plan, Workload workload, Interpreter interpreter, Recorder recorder, LossWatch missing) {
         this.plan = plan;
         this.interpreter = interpreter;
         this.recorder = recorder;

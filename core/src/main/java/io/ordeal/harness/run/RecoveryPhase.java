@@ -35,7 +35,7 @@ final class RecoveryPhase {
     private final TestPlan plan;
     private final RoundPlayer player;
     private final Interpreter interpreter;
-    private final MissingElements missing;
+    private final LossWatch missing;
     private final BooleanSupplier cancelled;
 
     /** The reads that have succeeded, each with its thread before it. */
@@ -64,7 +64,7 @@ final class RecoveryPhase {
             RoundPlayer player,
             Interpreter interpreter,
             Generator requests,
-            MissingElements missing,
+            LossWatch missing,
             BooleanSupplier cancelled) {
         this.missing = missing;
         this.plan = player.plan;

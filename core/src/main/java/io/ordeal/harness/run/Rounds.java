@@ -43,7 +43,7 @@ final class Rounds {
     private final Nemesis nemesis;
     private final RoundPlayer player;
     private final RoleAims aims;
-    private final MissingElements missing;
+    private final LossWatch missing;
     private final Runnable finished;
     private final Deque<PlannedRound> planned = new ArrayDeque<>();
 
@@ -60,7 +60,7 @@ final class Rounds {
     private int retries;
 
     /** @param finished runs when the time of the faults is over */
-    Rounds(RoundPlayer player, Cluster cluster, Recorder recorder, MissingElements missing, Runnable finished) {
+    Rounds(RoundPlayer player, Cluster cluster, Recorder recorder, LossWatch missing, Runnable finished) {
         this.missing = missing;
         this.plan = player.plan;
         this.cluster = cluster;

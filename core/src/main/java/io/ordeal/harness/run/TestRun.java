@@ -76,7 +76,7 @@ public final class TestRun {
     private final Cluster cluster;
     private final Recorder recorder;
     private final Interpreter interpreter;
-    private final MissingElements missing;
+    private final LossWatch missing;
     private final KeyReads reads;
     private final Nemesis nemesis;
     private final ServiceWatch service;
@@ -108,7 +108,7 @@ public final class TestRun {
         var random = new SplittableRandom(plan.seed());
         var patience = new Patience(plan);
         this.interpreter = new Interpreter(plan, cluster, clients, recorder, patience, random.split());
-        this.missing = new MissingElements(plan);
+        this.missing = new LossWatch(plan);
         this.reads = new KeyReads(plan, workload, interpreter, recorder, missing);
         this.nemesis = new Nemesis(plan, cluster, recorder, lag, reads, random.split());
         this.service = new ServiceWatch(cluster::nodes, plan.roles(), this::keepErrors);

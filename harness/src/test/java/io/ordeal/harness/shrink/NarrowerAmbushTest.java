@@ -18,8 +18,8 @@ class NarrowerAmbushTest {
 
     @Test
     void narrowsTheCallAndTheAttackUntilBothAreNamed() {
-        assertThat(narrower("ambush crash-point")).hasSize(8).contains("ambush crash-point rename *", "ambush fail");
-        assertThat(narrower("ambush after * wal/*")).hasSize(5).contains("ambush after sync wal/*");
+        assertThat(narrower("ambush crash-point")).hasSize(9).contains("ambush crash-point rename *", "ambush fail");
+        assertThat(narrower("ambush after * wal/*")).hasSize(6).contains("ambush after sync wal/*");
         assertThat(narrower("ambush after sync wal/*")).isEmpty();
         assertThat(narrower("ambush victory")).isEmpty();
     }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * Finds the acknowledged elements of sets that reads lack. Where reads may be late, only the end of a run can prove a loss. But further
  * faults would only hide its cause. An instance follows one run.
  */
-final class MissingElements {
+final class LossWatch {
 
     /** An element is probably lost if it is missing for this long, and for twice as long as any element that came back. */
     private static final long LASTING = Duration.ofSeconds(2).toNanos();
@@ -43,7 +43,7 @@ final class MissingElements {
     private boolean hasSeenAny;
     private Optional<String> loss = Optional.empty();
 
-    MissingElements(TestPlan plan) {
+    LossWatch(TestPlan plan) {
         List<NodeName> all = plan.roles().servingAmong(plan.members());
         this.serving = all.subList(0, Math.min(all.size(), plan.concurrency()));
     }

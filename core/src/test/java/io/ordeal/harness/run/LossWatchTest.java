@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Runs of sets whose reads may be late, on a store that shows or hides each element by a rule. */
-class MissingElementsTest {
+class LossWatchTest {
 
     private static final long SECOND = 1_000_000_000;
     private static final Visibility LOSES_AT_FIVE = (_, added, now) -> now < 5 * SECOND || added > 5 * SECOND;
