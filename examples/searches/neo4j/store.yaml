@@ -27,7 +27,6 @@ set:
   add: POST /add/$key/$value
   read: GET /elements/$key
 known:
-  # All are the new bug examples/bugs/neo4j-failed-rotation: the new log file has no header, or does not exist.
-  - "linearizable: stale read; needs disk; at failed write data/transactions/N/neostore.transaction.db.N"
-  - "linearizable: stale read; needs disk; at failed sync data/transactions/N/neostore.transaction.db.N"
+  # Both are the new bug examples/bugs/neo4j-failed-rotation: the new log file has no header, or does not exist.
+  - "linearizable: stale read; needs disk"
   - "restart; needs disk, kill; at DatabaseShutdownException: This database is shutdown."

@@ -81,25 +81,20 @@ record Places(List<NodeName> members, History history, List<FaultWindow> faults,
                 .findFirst();
     }
 
-    /** Returns the lost files, or else the last call that an ambush has let fail. */
-    List<String> suspects(Redaction redaction) throws IOException {
-        List<String> lost = lostFiles(redaction);
-        return !lost.isEmpty()
-                ? lost
-                : faults.reversed().stream()
-                        .flatMap(fault -> fault.injection().strike().stream())
-                        .limit(1)
-                        .filter(strike -> strike.attack().failsCall())
-                        .map(strike ->
-                                "failed " + plain(redaction.apply(strike.point().withoutCode())))
-                        .toList();
+    /** Names the call that the last strike has let fail. It is no place, since many calls and a full disk can reach one bug. */
+    Optional<String> failedCall() {
+        return faults.reversed().stream()
+                .flatMap(fault -> fault.injection().strike().stream())
+                .findFirst()
+                .filter(strike -> strike.attack().failsCall())
+                .map(strike -> " The last call that failed before it was " + strike.point() + ".");
     }
 
     /**
      * Returns the lost files, the latest first. Most power failures cut off the end of a log, so such a file counts only if no file
      * was lost whole. A temporary file counts only if no other was lost.
      */
-    private List<String> lostFiles(Redaction redaction) throws IOException {
+    List<String> lostFiles(Redaction redaction) throws IOException {
         var whole = new ArrayList<String>();
         var parts = new ArrayList<String>();
         var temporary = new ArrayList<String>();

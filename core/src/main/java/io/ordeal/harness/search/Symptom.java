@@ -89,9 +89,12 @@ public record Symptom(
                         ? OUTAGE
                         : FailureSignature.of(List.of(finding)).orElseThrow().text(),
                 Cause.kinds(before),
-                errors.isEmpty() ? places.suspects(redaction) : errors,
+                errors.isEmpty() ? places.lostFiles(redaction) : errors,
                 !errors.isEmpty(),
-                redaction.apply(sentence(finding, results)),
+                redaction.apply(sentence(finding, results)
+                        + places.failedCall()
+                                .filter(ignored -> finding.evidence().isPresent())
+                                .orElse("")),
                 Trial.text(until(injected.schedule(), seen, end)),
                 Trial.text(until(strikes(before), seen, end)),
                 end.toMillis()));

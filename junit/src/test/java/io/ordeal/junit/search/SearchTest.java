@@ -82,7 +82,8 @@ class SearchTest {
         assertThat(all("report: (.*)", message))
                 .hasSize(3)
                 .allSatisfy(page -> assertThat(Path.of(URI.create(page))).exists());
-        List<String> sentences = all("cause \\d, in .*\\n  (.*)", message);
+        assertThat(message).contains("The last call that failed before it was write log by PlantedSet.main.");
+        List<String> sentences = all("cause \\d, in .*\\n  (.*?)(?: The last call.*)?\\n", message);
         List<String> seeds = all("again: .* -Dordeal.seed=(\\d+)", message);
         List<String> trials = all("again: .* -Dordeal.trial='?([^'\\n]+)", message);
         for (int cause = 0; cause < 3; cause++) {
