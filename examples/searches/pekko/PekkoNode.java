@@ -60,7 +60,7 @@ public final class PekkoNode {
         var node = new AtomicReference<>(new PekkoNode(config));
         HttpFront.serve(arguments[0], (operation, words) -> node.get().perform(operation, words));
         while (true) {
-            // The split brain resolver ends the actor system, and expects somebody to start a new one.
+            // The split brain resolver ends the actor system, and expects the program to start another.
             var _ = node.get().system.getWhenTerminated().toCompletableFuture().join();
             node.set(new PekkoNode(config));
         }
